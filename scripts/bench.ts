@@ -7,8 +7,8 @@
 
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { runToCompletion } from '#base/job.ts';
 import { List } from '#base/list.ts';
-import { runToCompletion } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';

@@ -1,6 +1,6 @@
 // npm run more -- code-paths: how many of the servers' events have a path through the listing, and how long a line
 // breakpoint takes to search a million events. With --presets, it stops after the presets.
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { LineScan } from '#languages/code/model/paths/line-scan.ts';
 import { canHavePaths, traceEvent } from '#languages/code/model/paths/path.ts';
 import { type HandledInput, replayInputs } from '#languages/code/model/paths/replay.ts';

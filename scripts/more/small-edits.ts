@@ -6,7 +6,7 @@
 
 import { parseArgs } from 'node:util';
 import { groupBy } from '#base/arrays.ts';
-import { runToCompletion, withProgress } from '#base/work.ts';
+import { runToCompletion, withProgress } from '#base/job.ts';
 import type { CodeFinding } from '#features/find-run/model/code/finding.ts';
 import { judgeCode, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { compileProgram } from '#languages/code/model/program.ts';

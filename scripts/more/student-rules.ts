@@ -1,7 +1,7 @@
 // npm run more -- student-rules [--public] [--seed N]: judges custom rules, and times each verdict. As on the command
 // line, a seed skips the stored scripts.
 import { parseArgs } from 'node:util';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { tellCounterexample } from '#features/find-run/model/counterexample-stories.ts';
 import { judgeRules } from '#features/find-run/model/rule-verdict.ts';
 import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';

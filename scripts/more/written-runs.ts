@@ -1,4 +1,4 @@
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { BROKEN_RULE_NAMES, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { writeCounterexample } from '#features/find-run/model/counterexample-script.ts';
 import { writeRun } from '#languages/script/model/transcription/write-run.ts';

@@ -1,8 +1,8 @@
 import { assert } from '#base/assert.ts';
-import type { AsyncWork, Work } from '#base/work.ts';
+import type { AsyncJob, Job } from '#base/job.ts';
 import { jobWorkerPort } from './job-worker-port.ts';
 import { onPageEnd } from './page-lifetime.ts';
-import { delay, runWork } from './run-work.ts';
+import { delay, runJob } from './run-job.ts';
 
 /** Builds an update. It is called only for updates that are sent. `spentMs` is the job's running time, without pauses. */
 export type UpdateBuilder<Update> = (spentMs: number) => Update;
@@ -14,7 +14,7 @@ export type UpdateBuilder<Update> = (spentMs: number) => Update;
 export type BackgroundJob<Task, Update> = (
   task: Task,
   send: (update: Update) => void,
-) => Work<UpdateBuilder<Update>, UpdateBuilder<Update>> | AsyncWork<UpdateBuilder<Update>, UpdateBuilder<Update>>;
+) => Job<UpdateBuilder<Update>, UpdateBuilder<Update>> | AsyncJob<UpdateBuilder<Update>, UpdateBuilder<Update>>;
 
 /** A feature's jobs by name, which its `jobs.ts` exports as `JOBS`. */
 export type JobLoaders = Readonly<Record<string, () => Promise<BackgroundJob<never, unknown>>>>;
@@ -58,7 +58,7 @@ export function startJob<Task, Update>(
   const onProgress = (build: UpdateBuilder<Update>): void => send(build(performance.now() - startMs));
   const options = { signal: controller.signal, sliceMs, pause, onProgress, progressIntervalMs: UPDATE_INTERVAL_MS };
   pause()
-    .then(() => runWork(job(task, send), options))
+    .then(() => runJob(job(task, send), options))
     .then((last) => last && onProgress(last))
     .catch(throwUncaught);
 

@@ -1,5 +1,5 @@
+import type { Job } from '#base/job.ts';
 import { weakMemoize } from '#base/memoize.ts';
-import type { Work } from '#base/work.ts';
 import type { ClusterRun, TraceEvent } from '#engine/cluster/types.ts';
 import type { InvariantName } from '#engine/safety/invariants.ts';
 import { StepKind } from '#engine/simulation/simulation-core.ts';
@@ -117,7 +117,7 @@ export abstract class RunScan {
   }
 
   /** Scans up to an already simulated step, yielding between batches. */
-  *scanIncrementally(step: number): Work {
+  *scanIncrementally(step: number): Job {
     while (!this.scanTo(step, this.batchSize)) yield;
   }
 }

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
 import { measurePageFontWidth } from '#picture/layout/page-font.ts';

@@ -9,7 +9,7 @@ import { submitGuess } from '#page/scene/quiz.ts';
 import { appStore } from '#page/store/store.ts';
 import { PlaybackBar } from '#page/timeline/timeline-bar.tsx';
 import { drawLanes } from '#picture/space-time/lanes.ts';
-import { createSpaceTimeFrame } from '#picture/space-time/layout.ts';
+import { createSpaceTimeGeometry } from '#picture/space-time/layout.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { en } from '../english.ts';
@@ -134,7 +134,7 @@ it('draws hundreds of terms on the timeline and in the diagram with few shapes',
     screen.getByRole('slider', { name: en.transport.scrubber }).querySelectorAll('.scrub-past .scrub-term').length,
   ).toBeLessThanOrEqual(75);
   const { laneChanges, cutChanges, endUs } = timeline();
-  const frame = createSpaceTimeFrame({ width: 900, height: 300 }, [1, 2, 3], { fromUs: 0, spanUs: endUs });
+  const frame = createSpaceTimeGeometry({ width: 900, height: 300 }, [1, 2, 3], { fromUs: 0, spanUs: endUs });
   const [lanes] = drawLanes(frame, { laneChanges, cutChanges, endUs }, en.spacetime);
   expect(lanes.length).toBeLessThan(100);
   expect(lanes.every(({ kind }) => kind === 'path')).toBe(true);

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
 import { flattenLogsDrawing } from '#picture/logs/logs.ts';
 import { createRingLayer } from '#picture/moment-layers.ts';
 import { drawSpaceTimeDiagram } from '#picture/space-time/diagram.ts';
-import { createSpaceTimeFrame } from '#picture/space-time/layout.ts';
+import { createSpaceTimeGeometry } from '#picture/space-time/layout.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { deriveMomentView } from '#story/moment/moment-view.ts';
@@ -54,7 +54,10 @@ it('leaves full strength only to the messages of the current event', () => {
 
 it('fades the messages that do not concern a followed server', () => {
   const input = createFigureInputAt(defaultScenario, 500);
-  const frame = createSpaceTimeFrame({ width: 900, height: 500 }, [101, 1, 2, 3, 4, 5], { fromUs: 0, spanUs: 500_000 });
+  const frame = createSpaceTimeGeometry({ width: 900, height: 500 }, [101, 1, 2, 3, 4, 5], {
+    fromUs: 0,
+    spanUs: 500_000,
+  });
   const passages = listMessageTransits(input.timeline, 0, input.step);
   const countLines = (followedServers: readonly number[], shown: typeof passages): number => {
     const range = { fromStep: 0, toStep: input.step, passages: shown };

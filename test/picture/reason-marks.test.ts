@@ -3,7 +3,7 @@ import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import type { FigureInput } from '#picture/figure-input.ts';
 import { createRingLayer } from '#picture/moment-layers.ts';
 import { findLatestElection, fitWindowToElection } from '#picture/space-time/election-window.ts';
-import { createSpaceTimeFrame, timeToX } from '#picture/space-time/layout.ts';
+import { createSpaceTimeGeometry, timeToX } from '#picture/space-time/layout.ts';
 import { drawTimeout } from '#picture/space-time/timeout-mark.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import { deriveMomentView } from '#story/moment/moment-view.ts';
@@ -63,7 +63,7 @@ describe('a timer that has run out', () => {
   it('is an arrow from the last heartbeat to the timeout in Space and time', () => {
     const input = stopAt({ when: { type: 'RoleChanged', server: 'S2', to: 'candidate' } }, CRASH);
     const { reason } = deriveMomentView(input);
-    const frame = createSpaceTimeFrame({ width: 800, height: 300 }, [1, 2, 3], { fromUs: 0, spanUs: 500_000 });
+    const frame = createSpaceTimeGeometry({ width: 800, height: 300 }, [1, 2, 3], { fromUs: 0, spanUs: 500_000 });
     const timeouts = reason?.kind === 'timeout' ? reason.timeouts : [];
     const [arrow, tick, label] = timeouts.flatMap((each) => drawTimeout(frame, each, input));
 

@@ -37,7 +37,7 @@ describe('a tally', () => {
 
   it('explains a pale seat as a vote or as a copy', async () => {
     const election = readTable(await atStop('first-election', 3));
-    expect(election.meanings).toContainEqual(expect.objectContaining({ kind: 'uncountedSeat' }));
+    expect(election.meanings).toContainEqual(expect.objectContaining({ kind: 'uncountedMarker' }));
 
     const steps = ['rule vote: true', 'S1 wins', 'S1 commits x=1 with S2, S3, S4', 'S1 crashes', 'S5 wins'];
     const commit = readTable(afterScript('servers: 5', ...steps));

@@ -4,7 +4,7 @@ import { FIGURE_BUILDERS, FIGURE_EXPORTERS, type FigureName } from '#features/ex
 import type { FigureInput } from '#picture/figure-input.ts';
 import type { FigureMark } from '#picture/marks/mark.ts';
 import { drawSpaceTimeDiagram } from '#picture/space-time/diagram.ts';
-import { createSpaceTimeFrame, getLaneY } from '#picture/space-time/layout.ts';
+import { createSpaceTimeGeometry, getLaneY } from '#picture/space-time/layout.ts';
 import { drawTimeBars } from '#picture/space-time/time-bars.ts';
 import { en } from '#texts/en/index.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
@@ -61,7 +61,7 @@ describe('bars', () => {
 
   it('names no end for a lease that is renewed beyond a window of the past', async () => {
     const input = await atStop('lease', 7);
-    const frame = createSpaceTimeFrame({ width: 2000, height: 300 }, [1], { fromUs: 0, spanUs: 200_000 });
+    const frame = createSpaceTimeGeometry({ width: 2000, height: 300 }, [1], { fromUs: 0, spanUs: 200_000 });
     const range = { fromStep: 0, toStep: input.timeline.index.stepAt(200_000), passages: [] };
     expect(readTexts(drawTimeBars(input, frame, range)?.labels ?? [])).toContain(bars.kinds.lease);
   });
@@ -144,7 +144,7 @@ it('marks a restarted timer at the answer that is about it, and not at the stop 
 describe('a low diagram of a partition', () => {
   async function draw() {
     const input = await atStop('stale-read', 7);
-    const frame = createSpaceTimeFrame({ width: 500, height: 230 }, [101, 102, 1, 2, 3, 4, 5], {
+    const frame = createSpaceTimeGeometry({ width: 500, height: 230 }, [101, 102, 1, 2, 3, 4, 5], {
       fromUs: 380_000,
       spanUs: 320_000,
     });

@@ -1,4 +1,4 @@
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { parseCommand } from '#engine/cluster/parse-command.ts';
 import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { readLines } from '#languages/script/model/read.ts';

@@ -2,7 +2,7 @@ import { CUSTOM_RULE_SCRIPTS, DEMONSTRATION_TRANSLATIONS } from 'virtual:demonst
 import { describe, expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
 import { hash64 } from '#base/hash.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { BROKEN_RULE_NAMES, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';

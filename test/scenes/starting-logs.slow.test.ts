@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { checkStateReachability } from '#languages/driver/model/reachability/reachability.ts';

@@ -1,12 +1,12 @@
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { markBusy, onBusyChange, whenIdle, whileBusy } from '#scheduler/busy.ts';
 import { beginPageLifetime } from '#scheduler/page-lifetime.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 
 beforeEach(() => beginPageLifetime());
 
-function* workForever(): Work {
+function* workForever(): Job {
   for (;;) yield;
 }
 
@@ -15,7 +15,7 @@ it('is busy until the last operation has ended, even if it fails or is aborted',
   onBusyChange((isBusy) => changes.push(isBusy));
 
   const controller = new AbortController();
-  const working = runWork(workForever(), { signal: controller.signal, sliceMs: 0 });
+  const working = runJob(workForever(), { signal: controller.signal, sliceMs: 0 });
   await expect(whileBusy(Promise.reject(new Error('offline')))).rejects.toThrow('offline');
   expect(changes).toEqual([true]);
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { type CommandSubject, traceCommand } from '#story/commands/history.ts';

@@ -3,7 +3,7 @@ import {
   createCommand,
   type Feature,
   type FeatureSlotProps,
-  isAudienceWindow,
+  isProjectorWindow,
   openDialog,
   useAppState,
   useFeatureTexts,
@@ -67,7 +67,7 @@ const useIsClassRunning = (): boolean => useClassroomStore(({ salt }) => salt !=
 
 function Head() {
   const isSpeaker = useAppState(({ view }) => view.mode === 'speaker');
-  const hasSecondWindow = useAppState(isAudienceWindow) || isSpeaker;
+  const hasSecondWindow = useAppState(isProjectorWindow) || isSpeaker;
   useEffect(() => (hasSecondWindow ? syncClassWithOtherWindow(isSpeaker) : undefined), [hasSecondWindow, isSpeaker]);
   return useIsClassRunning() && <ClassHead />;
 }

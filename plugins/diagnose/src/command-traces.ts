@@ -1,5 +1,5 @@
 import { joinLines } from '#base/escape-controls.ts';
-import { runToCompletionAsync } from '#base/work.ts';
+import { runToCompletionAsync } from '#base/job.ts';
 import { type CliIo, ExitCode, printDiagnostics } from '#package/cli/io.ts';
 import { fillTemplate } from '#texts/template.ts';
 import {

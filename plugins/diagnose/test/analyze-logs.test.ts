@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { runToCompletionAsync } from '#base/work.ts';
+import { runToCompletionAsync } from '#base/job.ts';
 import { diagnoseClusterLogs } from '../src/model/conclusions/investigate.ts';
 import { ClusterLogReader } from '../src/model/read/log-reader.ts';
 import {

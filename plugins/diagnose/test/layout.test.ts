@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createSpaceTimeFrame, getLaneSegments } from '#picture/space-time/layout.ts';
+import { createSpaceTimeGeometry, getLaneSegments } from '#picture/space-time/layout.ts';
 import type { LaneChange } from '#timeline/changes.ts';
 import {
   buildTimeRangeBarsPath,
@@ -14,7 +14,7 @@ const size = { width: 900, height: 300 };
 const startUs = Date.parse('2026-12-18T22:30:00Z') * 1000;
 
 function frameOf(fromUs: number, spanUs: number) {
-  return createSpaceTimeFrame(size, [1, 2], { fromUs, spanUs });
+  return createSpaceTimeGeometry(size, [1, 2], { fromUs, spanUs });
 }
 
 describe('a day of logs', () => {

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { runToCompletionAsync } from '#base/work.ts';
+import { runToCompletionAsync } from '#base/job.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { patternOf } from '../../../test/text-patterns.ts';
 import { listReadWarnings } from '../src/describe/report.ts';

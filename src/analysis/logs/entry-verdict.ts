@@ -1,4 +1,4 @@
-import { runToCompletion, type Work } from '#base/work.ts';
+import { type Job, runToCompletion } from '#base/job.ts';
 import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
@@ -39,7 +39,7 @@ export function isCommitSafe({ rules, broken, code }: ClusterSpec): boolean {
 }
 
 /** Once a safety rule `isViolated` or a disk is lost, Raft's guarantees prove nothing. */
-export function* surveyLogs(moment: LogMoment, isViolated = false, finder = new FutureLeaderFinder()): Work<LogSurvey> {
+export function* surveyLogs(moment: LogMoment, isViolated = false, finder = new FutureLeaderFinder()): Job<LogSurvey> {
   const { spec, world } = moment;
   const view = new ClusterView(spec, world);
   const isForced = world.hosts.some(({ state }) => state.kind === 'server' && (state.forced?.length ?? 0) > 0);
@@ -168,7 +168,7 @@ export function computeSafeLogIndex(moment: LogMoment, id: ServerId): number {
 }
 
 /** Returns null for a recorded run, which has no scenario to start from. */
-export function* surveyStartingLogs(spec: ClusterSpec, finder = new FutureLeaderFinder()): Work<LogSurvey | null> {
+export function* surveyStartingLogs(spec: ClusterSpec, finder = new FutureLeaderFinder()): Job<LogSurvey | null> {
   if (spec.recorded !== undefined) return null;
   return yield* surveyLogs({ spec, world: openClusterRun(spec).world(), committed: null }, false, finder);
 }

@@ -1,5 +1,5 @@
 import { at } from '#base/assert.ts';
-import { runToCompletion, type Work } from '#base/work.ts';
+import { type Job, runToCompletion } from '#base/job.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { NO_OP } from '#raft/command.ts';
 import {
@@ -100,7 +100,7 @@ export class FutureLeaderFinder {
   stateCount = 0;
   private readonly results = new Map<string, FutureLeaders>();
 
-  *find(view: ClusterView): Work<FutureLeaders> {
+  *find(view: ClusterView): Job<FutureLeaders> {
     const prefixes = new PrefixTable();
     const start = listRaftStates(view.world).map((server) => prefixes.get(server));
     const senders = listSenders(view, prefixes);
@@ -171,7 +171,7 @@ class FutureLeaderSearch {
     this.classes = start.map((_, index) => (isSymmetric && isVoter(configuration, index + 1) ? '' : `S${index + 1}`));
   }
 
-  *run(): Work<FutureLeaders> {
+  *run(): Job<FutureLeaders> {
     this.add({ logs: this.start, turn: 0, parent: null, move: null });
 
     let isDecided = false;

@@ -50,11 +50,11 @@ function findMiscount(tally: ShownTally, isFounded: (id: ServerId) => boolean): 
   const suspects = {
     twice: (id: ServerId) => halves.some(({ counted }) => counted.indexOf(id) !== counted.lastIndexOf(id)),
     nonVoter: (id: ServerId) => halves.some(({ counted, voters }) => counted.includes(id) && !voters.includes(id)),
-    unfounded: (id: ServerId) => !isFounded(id),
+    countedWithoutEvidence: (id: ServerId) => !isFounded(id),
   };
 
   const failure = { kind: 'noMajority', isBroken: true, decisive: [], tally } as const;
-  for (const miscount of ['twice', 'nonVoter', 'unfounded'] as const) {
+  for (const miscount of ['twice', 'nonVoter', 'countedWithoutEvidence'] as const) {
     const servers = listCounted(tally).filter(suspects[miscount]);
     if (servers.length > 0) return { ...failure, miscount, servers };
   }

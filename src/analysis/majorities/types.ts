@@ -46,7 +46,7 @@ type PairFinding = TaggedUnion<
 >;
 
 /** Why a count was no majority: a server was counted wrongly in one of three ways, or too few were counted. */
-type Miscount = 'twice' | 'nonVoter' | 'unfounded' | 'tooFew';
+type Miscount = 'twice' | 'nonVoter' | 'countedWithoutEvidence' | 'tooFew';
 
 /** The way in which the proof has broken. In the first three, the decisive servers are to blame. */
 type ProofFailure = TaggedUnion<

@@ -7,7 +7,7 @@ import {
   type LazyRecord,
 } from '#base/canonical.ts';
 import { Fnv64, hash64 } from '#base/hash.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { type Configuration, sameConfiguration } from '#raft/configuration.ts';
 import {
   mayVoteToTerm,
@@ -93,7 +93,7 @@ export function stateHash(world: World): string {
 }
 
 /** Computes `stateHash` as long work, because long logs take about a second to hash. */
-export function* stateHashIncrementally(world: World): Work<string> {
+export function* stateHashIncrementally(world: World): Job<string> {
   const hash = new Fnv64();
   for (const chunk of canonicalJsonChunks(encodeWorldLazily(world))) {
     hash.add(chunk);

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { openClusterRun } from '../cluster/cluster.ts';
 import { advanceUntilLeader, highestTerm } from '../cluster/leader.ts';
 import type { ClusterSpec } from '../cluster/types.ts';
@@ -81,7 +81,7 @@ export class ElectionSeries {
   }
 
   /** Simulates the remaining elections, yielding after each. */
-  *simulate(): Work {
+  *simulate(): Job {
     while (!this.isComplete) {
       const seed = this.outcomes.length + 1;
       const run = openClusterRun(electionSpec(this.spec, this.times, seed));

@@ -1,5 +1,5 @@
+import { runToCompletion, withProgress } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import { runToCompletion, withProgress } from '#base/work.ts';
 import { describeFlaw, describeWarnings } from '#features/find-run/command-line/judge-code.ts';
 import { isTooCostly } from '#features/find-run/model/code/judge.ts';
 import type { ProgressIo } from '#package/cli/io.ts';

@@ -28,8 +28,8 @@ import {
 } from '#languages/script/page/log-answer-state.ts';
 import { buildVerdictTable } from '#languages/script/picture/verdict-table.ts';
 import { Button } from '#page/controls/button.tsx';
+import { useJob } from '#page/hooks/use-job.ts';
 import { useElementSize } from '#page/hooks/use-size.ts';
-import { useWork } from '#page/hooks/use-work.ts';
 import { scrollIntoSight } from '#page/input/scrolling.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { hasStops } from '#page/store/current-run.ts';
@@ -115,7 +115,7 @@ function Table({ note }: LogAnswerProps) {
 
   const line = useAppState(findPlayedLine);
   const build = useCallback(() => buildAskedTable(timeline, step, line), [timeline, step, line]);
-  const table = useWork(build, WORK_OPTIONS);
+  const table = useJob(build, WORK_OPTIONS);
 
   const selected = isHidden ? null : findOpenEntry(table, clicked?.instead === asked ? clicked.id : asked);
   const maxScale = isEnlarged ? MAX_SCALE.enlarged : MAX_SCALE.usual;
@@ -273,7 +273,7 @@ function Endings({ index, term, scrolls }: EntryId & { readonly scrolls: boolean
     const moment = observeMoment(timeline, step);
     return findEntryFateAt(moment, { index, term }, moment.violations.length > 0);
   }, [timeline, step, index, term]);
-  const fate = useWork(find, WORK_OPTIONS);
+  const fate = useJob(find, WORK_OPTIONS);
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (scrolls && fate !== null) scrollIntoSight(element.current);

@@ -9,7 +9,7 @@ import { openDialog } from '#page/store/view/open-dialog.ts';
 import '#page/styles/editor.css';
 import './script.css';
 import { useEffect, useLayoutEffect, useMemo, useReducer, useState } from 'react';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { EMPTY_SCRIPT, EXAMPLE_SCRIPTS, type ExampleName } from '#languages/script/model/writing/examples.ts';
 import { listPossibleLines } from '#languages/script/model/writing/next-lines.ts';
 import { editScript, getExample, openText } from '#languages/script/page/editing.ts';
@@ -26,7 +26,7 @@ import { appStore, isPresentationMode } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { whileBusy } from '#scheduler/busy.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { listLineExamples } from './model/completion.ts';
 import { ScriptEditor } from './script-editor.tsx';
 import { ScriptPlaceholder } from './script-placeholder.tsx';
@@ -206,7 +206,7 @@ function usePossibleLines(text: string, position: number, isUrgent: boolean): Su
     const controller = new AbortController();
     const search = async (): Promise<void> => {
       await waitForPaint();
-      const lines = await runWork(work, { signal: controller.signal });
+      const lines = await runJob(work, { signal: controller.signal });
       if (lines !== undefined) setSuggestions({ text, lines });
     };
     void whileBusy(search());

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { allowsRuleChanges } from '#engine/cluster/run-traits.ts';
 import { checkStateReachability, type ReachabilityResult } from '#languages/driver/model/reachability/reachability.ts';
 import { type DescribedLine, type DescribedScript, VERDICT_MARKS } from '#languages/script/describe/script.ts';
@@ -15,7 +15,7 @@ import { withProgressBar } from '#page/store/resource-loading.ts';
 import { currentTimeline } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { whileBusy } from '#scheduler/busy.ts';
-import { delay, runWork } from '#scheduler/run-work.ts';
+import { delay, runJob } from '#scheduler/run-job.ts';
 import { fillTemplate } from '#texts/template.ts';
 import type { LineNote, NoteAction } from './decorations.ts';
 import { type ChangedScript, findAllowingRule, findForcedLine } from './model/allow-line.ts';
@@ -146,7 +146,7 @@ function applyOverride({ label, changed }: Override, onOutcomeAsked: OutcomeList
   onOutcomeAsked(changed.text);
 }
 
-function* findOverrides(text: string, { compiled }: DescribedScript): Work<Override[]> {
+function* findOverrides(text: string, { compiled }: DescribedScript): Job<Override[]> {
   const overrides: Override[] = [];
   const allowed = yield* findAllowingRule(text, compiled);
   if (allowed !== null) overrides.push({ label: 'whatIf', changed: allowed });
@@ -169,7 +169,7 @@ function useOverrides(text: string): readonly Override[] {
     const controller = new AbortController();
     const search = async (): Promise<void> => {
       await delay(SEARCH_DELAY_MS);
-      const overrides = await runWork(findOverrides(text, script), { signal: controller.signal });
+      const overrides = await runJob(findOverrides(text, script), { signal: controller.signal });
       if (overrides !== undefined) setFound({ text, overrides });
     };
     void whileBusy(search());
@@ -211,7 +211,7 @@ function useLogNotes(text: string, script: DescribedScript | null): LineNote[] {
   if (result.possible === null) {
     const note: LineNote = { line, kind: 'answered', message: labels.undecided };
     const search = async (): Promise<void> =>
-      setLonger({ key, result: await withProgressBar(runWork(checkStateReachability(startingState))) });
+      setLonger({ key, result: await withProgressBar(runJob(checkStateReachability(startingState))) });
     const run = (): void => void search();
     return [longer?.key === key ? note : { ...note, actions: [{ label: labels.searchLonger, key, run }] }];
   }

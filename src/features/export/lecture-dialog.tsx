@@ -2,14 +2,14 @@ import { isSmallProtocol } from '#scenario/types.ts';
 import './pictures.css';
 import { useEffect, useMemo, useState } from 'react';
 import { escapeHtml } from '#base/escape-html.ts';
-import type { AsyncWork } from '#base/work.ts';
+import type { AsyncJob } from '#base/job.ts';
 import { hasSpeakerNotes } from '#languages/script/model/writing/private-lines.ts';
 import { Button } from '#page/controls/button.tsx';
 import { CheckboxField } from '#page/controls/fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
 import { usePlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { withReplacedScenario } from '#page/scene/quiz.ts';
-import type { Audience } from '#page/sharing/disclosure.ts';
+import type { LinkPurpose } from '#page/sharing/disclosure.ts';
 import { downloadFile, getCsvSeparator, titleToFileName } from '#page/sharing/save-file.ts';
 import { buildLectureHash } from '#page/sharing/share.ts';
 import { CopyField, ShareOption } from '#page/sharing/share-dialog.tsx';
@@ -26,7 +26,7 @@ import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
 import { loadPlaylistScene } from '#scenario/library/scene.ts';
 import { isLinkTooLong } from '#scenario/links/link.ts';
 import { formatSceneLink, type LinkViewOptions } from '#scenario/links/scene-link.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
 import { type PrintJob, PrintJobView } from './handout.tsx';
@@ -88,10 +88,10 @@ export default function ShareLectureDialog({ request }: { readonly request: Feat
 }
 
 /** Null while the link for these very options is being built, so that no earlier one with speaker notes is copied. */
-function useLectureLink(lecture: Lecture, audience: Audience, opensPresentation: boolean): string | null {
+function useLectureLink(lecture: Lecture, purpose: LinkPurpose, opensPresentation: boolean): string | null {
   const pending = useMemo(
-    () => buildLinkHash(lecture, audience, opensPresentation ? { mode: 'presentation' } : {}),
-    [lecture, audience, opensPresentation],
+    () => buildLinkHash(lecture, purpose, opensPresentation ? { mode: 'presentation' } : {}),
+    [lecture, purpose, opensPresentation],
   );
   const [built, setBuilt] = useState<{ readonly pending: Promise<string>; readonly hash: string } | null>(null);
 
@@ -241,12 +241,12 @@ function useSimulatedScenes(list: Playlist): readonly SimulatedScene[] | null {
   const [context] = useState(useTextContext());
   const [scenes, setScenes] = useState<readonly SimulatedScene[] | null>(null);
   useEffect(() => {
-    void loadWithRetry('scene', () => runWork(simulateScenes(list, context))).then(setScenes);
+    void loadWithRetry('scene', () => runJob(simulateScenes(list, context))).then(setScenes);
   }, [list, context]);
   return scenes;
 }
 
-async function* simulateScenes(list: Playlist, context: PageTextContext): AsyncWork<readonly SimulatedScene[]> {
+async function* simulateScenes(list: Playlist, context: PageTextContext): AsyncJob<readonly SimulatedScene[]> {
   const all: SimulatedScene[] = [];
   for (const item of list) {
     const whatIfs = yield* buildPrintedWhatIfs(item.whatIfs ?? [], context);
@@ -295,12 +295,12 @@ async function buildCourseLinks(lecture: Lecture): Promise<CourseLinks> {
 }
 
 /** The link includes the current language unless that is English. A whole scene of the library gets its short link. */
-async function buildLinkHash(lecture: Lecture, audience: Audience, options: LinkViewOptions = {}): Promise<string> {
+async function buildLinkHash(lecture: Lecture, purpose: LinkPurpose, options: LinkViewOptions = {}): Promise<string> {
   const { language } = appStore.getState();
   const view = language === 'en' ? options : { ...options, language };
   const [first, second] = lecture.list;
   if (first?.id === undefined || (lecture.id ?? second ?? first.own ?? first.selection ?? first.whatIfs) !== undefined)
-    return buildLectureHash(lecture, audience, view);
+    return buildLectureHash(lecture, purpose, view);
   return formatSceneLink({ scene: first.id, variant: first.variant, position: null, view });
 }
 

@@ -1,8 +1,8 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
 import { findHiddenValues, hidesServerState, NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { findSceneEnd, simulateToLastStop } from '#analysis/questions/locate-stops.ts';
+import type { AsyncJob } from '#base/job.ts';
 import { formatFixedMs } from '#base/time.ts';
-import type { AsyncWork } from '#base/work.ts';
 import { getScriptTexts } from '#languages/script/texts/index.ts';
 import { getTimestampMode } from '#page/scene/diagram-options.ts';
 import { findAllSceneStops, withUnmodifiedScene } from '#page/scene/quiz.ts';
@@ -179,7 +179,7 @@ interface PrintedWhatIf extends Pick<ClassWhatIf, 'id' | 'title' | 'outcome'>, P
 export async function* buildPrintedWhatIfs(
   whatIfs: readonly ClassWhatIf[],
   { texts }: PageTextContext,
-): AsyncWork<readonly PrintedWhatIf[]> {
+): AsyncJob<readonly PrintedWhatIf[]> {
   const printed: PrintedWhatIf[] = [];
   for (const { id, title, outcome, scenario, endStep } of whatIfs) {
     await loadProtocol(scenario);

@@ -1,12 +1,12 @@
+import type { AsyncJob } from '#base/job.ts';
 import { formatFixedMs } from '#base/time.ts';
-import type { AsyncWork } from '#base/work.ts';
 import type { FigureInput, RunPosition } from '#picture/figure-input.ts';
 import type { Size } from '#picture/layout/point.ts';
 import { listLogRows } from '#picture/logs/log-facts.ts';
 import type { Figure, FigureMark, FigureTheme } from '#picture/marks/mark.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
 import { loadSvgImage } from '#picture/svg/svg-file.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { FIGURE_BUILDERS, type FigureName } from './formats/picture.ts';
 
 /** What an exported animation shows, and at what speed. */
@@ -75,7 +75,7 @@ export async function recordAnimation(
   if (encoder === null) return 'impossible';
 
   const frames = Math.ceil(getAnimationSeconds(recording) * perSecond);
-  async function* encodeFrames(output: AnimationEncoder): AsyncWork<void, number> {
+  async function* encodeFrames(output: AnimationEncoder): AsyncJob<void, number> {
     for (let frame = 0; frame < frames; frame++) {
       const atUs = Math.min(subject.atUs, subject.fromUs + Math.round((frame * paceUs) / perSecond));
       const image = await loadSvgImage(figureToSvg(renderAnimationFrame(layout, atUs), theme));
@@ -85,7 +85,7 @@ export async function recordAnimation(
     }
   }
 
-  await runWork(encodeFrames(encoder), { signal, sliceMs: 0, pause: yieldToEventLoop, onProgress });
+  await runJob(encodeFrames(encoder), { signal, sliceMs: 0, pause: yieldToEventLoop, onProgress });
   if (!signal.aborted) return encoder.finish();
   await encoder.drop();
   return 'stopped';

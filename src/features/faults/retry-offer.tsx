@@ -2,7 +2,7 @@ import './retry-offer.css';
 import { useCallback } from 'react';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { Button } from '#page/controls/button.tsx';
-import { useWork } from '#page/hooks/use-work.ts';
+import { useJob } from '#page/hooks/use-job.ts';
 import { findSettingsRefusal } from '#page/store/code-refusals.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
@@ -38,7 +38,7 @@ function LostReplyCard({ lost }: { readonly lost: LostReply }) {
     () => tryRemedy(scenario, timeline, lost, remedy ?? 'retry'),
     [scenario, timeline, lost, remedy],
   );
-  const run = useWork(remedy === null ? null : trial, { isUrgent: true });
+  const run = useJob(remedy === null ? null : trial, { isUrgent: true });
   const isOffered =
     remedy !== null && run !== null && findSettingsRefusal(appStore.getState(), run.variant.scenario) === null;
   if (retriedIndex === null && !isOffered) return null;

@@ -1,5 +1,5 @@
 import { at } from '#base/assert.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { ScriptTexts } from '#languages/script/texts/types.ts';
 import type { Demonstration } from '#scenario/library/demonstrations.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
@@ -16,7 +16,7 @@ export function* playDemonstration(
   demonstration: Demonstration,
   texts: ScriptTexts,
   language: string,
-): Work<ComparedRuns> {
+): Job<ComparedRuns> {
   if (demonstration.script === null) return playTimed(demonstration.scenario, texts, language);
 
   const compared = yield* compareScriptWithRaft(demonstration.script);

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import { writeCounterexample } from './model/counterexample-script.ts';
@@ -17,7 +17,7 @@ export function continuesScript({ scenario, step }: SearchTask): boolean {
 }
 
 /** Writes a found run as a script. A search from the end of a script keeps its lines. Null if no script reproduces it. */
-export function* writeFoundScript(task: SearchTask, found: FoundScenario): Work<PlayedCounterexample | null> {
+export function* writeFoundScript(task: SearchTask, found: FoundScenario): Job<PlayedCounterexample | null> {
   if (!seeksViolation(task)) return null;
 
   const { aim } = task;

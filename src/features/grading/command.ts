@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { at } from '#base/assert.ts';
 import { joinLines } from '#base/escape-controls.ts';
+import { runToCompletion, runToCompletionAsync } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import { runToCompletion, runToCompletionAsync } from '#base/work.ts';
 import { LAST_STEP } from '#features/build-raft/model/step-numbers.ts';
 import { messages as labMessages } from '#features/build-raft/texts/en/index.ts';
 import { englishTexts } from '#features/find-run/texts/english.ts';

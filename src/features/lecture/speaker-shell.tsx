@@ -9,10 +9,10 @@ import { navigateByArrowKey, returnToOriginal } from '#page/commands/arrow-keys.
 import { listServerAddresses } from '#page/commands/topology.ts';
 import { Button } from '#page/controls/button.tsx';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
-import { openAudienceWindow, syncPresentationWindows } from '#page/scene/audience.ts';
 import { getAdjacentItem, getPresentationPosition, openItem } from '#page/scene/playlist.ts';
 import { usePlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { findStopAtOrBeforeCursor, seekToStop } from '#page/scene/presenting.ts';
+import { openProjectorWindow, syncPresentationWindows } from '#page/scene/projector.ts';
 import { computeCorrectAnswer } from '#page/scene/quiz.ts';
 import { PresentationPicture } from '#page/shell/presentation/presentation-view.tsx';
 import { getCurrentRun, getOpenSlide } from '#page/store/current-run.ts';
@@ -50,7 +50,7 @@ export default function SpeakerView() {
       <header className="speaker-head">
         <h1>{speaker.title}</h1>
         <SpeakerClock />
-        <OpenAudienceWindowButton onStatus={setStatus} />
+        <OpenProjectorWindowButton onStatus={setStatus} />
         <Button variant="quiet" onClick={() => exitPresentationMode()}>
           {presentation.leave}
         </Button>
@@ -77,13 +77,13 @@ export default function SpeakerView() {
   );
 }
 
-function OpenAudienceWindowButton({ onStatus }: { readonly onStatus: (status: string) => void }) {
+function OpenProjectorWindowButton({ onStatus }: { readonly onStatus: (status: string) => void }) {
   const { speaker, present } = useFeatureTexts(getLectureTexts);
   return (
     <Button
       variant="quiet"
       className="speaker-open"
-      onClick={() => onStatus(openAudienceWindow() ? speaker.opened : present.refused)}
+      onClick={() => onStatus(openProjectorWindow() ? speaker.opened : present.refused)}
     >
       {speaker.open}
     </Button>

@@ -1,5 +1,5 @@
+import { runToCompletion, withProgress } from '#base/job.ts';
 import { ok } from '#base/result.ts';
-import { runToCompletion, withProgress } from '#base/work.ts';
 import { type ProgressIo, showRunProgress } from '#package/cli/io.ts';
 import type { TaskGrade, TaskLoader } from '#package/cli/link-argument.ts';
 import { loadLinkedAttempt } from './model/attempt.ts';

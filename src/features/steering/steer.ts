@@ -2,7 +2,7 @@ import { describeRemark } from '#languages/script/describe/script.ts';
 import { getScriptTexts } from '#languages/script/texts/index.ts';
 import { changeRunAtCursor } from '#page/commands/action-command.ts';
 import { applyActionsAtCursor } from '#page/store/branches/branching.ts';
-import { getRunRules, getSnapshotBranch } from '#page/store/current-run.ts';
+import { getCurrentBranch, getRunRules } from '#page/store/current-run.ts';
 import { appStore } from '#page/store/store.ts';
 import { getCurrentNamer } from '#page/store/texts.ts';
 import { formatSteeringGoal, type SteeringGoal } from '#timeline/steering-goal.ts';
@@ -16,7 +16,7 @@ export function steerRun(goal: SteeringGoal): void {
 
   // Actions start from here: at the cursor's time, and after a script or an earlier command has released its timers.
   const start = applyActionsAtCursor(state, [], String);
-  const { timeline } = getSnapshotBranch(start);
+  const { timeline } = getCurrentBranch(start);
   const world = { ...timeline.worldAt(start.cursor.step), nowUs: start.cursor.atUs };
 
   const plan = planSteering({ spec: timeline.spec, world }, goal);

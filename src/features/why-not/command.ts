@@ -1,8 +1,8 @@
 import type { PanelQuestion } from '#analysis/preconditions/question.ts';
 import { joinLines } from '#base/escape-controls.ts';
+import { runToCompletion } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { US_PER_SECOND } from '#base/time.ts';
-import { runToCompletion } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';

@@ -1,7 +1,7 @@
 import { joinLines } from '#base/escape-controls.ts';
+import { runToCompletion } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { formatFixedMs, US_PER_SECOND } from '#base/time.ts';
-import { runToCompletion } from '#base/work.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { getLastActionUs } from '#engine/simulation/plan.ts';

@@ -2,9 +2,9 @@
 
 export { navigateByArrowKey } from '../commands/arrow-keys.ts';
 export { hasSceneMovedOn } from '../headline/headline-content.ts';
-export { takeWindowSyncLead } from '../scene/audience.ts';
 export { getPlaylistPosition, openSceneByRef } from '../scene/playlist.ts';
 export { hasJustAutoPaused, startPresenting } from '../scene/presenting.ts';
+export { takeWindowSyncLead } from '../scene/projector.ts';
 export { computeCorrectAnswer, type DisplayedQuestion, getDisplayedQuestion } from '../scene/quiz.ts';
 export { openTool } from '../scene/tools.ts';
 export { findLatestViolation } from '../store/hooks.ts';

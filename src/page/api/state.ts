@@ -12,7 +12,7 @@ export { getStorageKey } from '../store/persisted.ts';
 export { continueOnNewBranch, replaceBranchTimeline, schedulePause } from '../store/scene/scene-actions.ts';
 export { findStopByIndex, getStopAtCursor, getStopFinder } from '../store/scene/scene-stops.ts';
 export { sessionValue } from '../store/session-value.ts';
-export { appStore, currentBranch, currentTimeline, isAudienceWindow, isPresentationMode } from '../store/store.ts';
+export { appStore, currentBranch, currentTimeline, isPresentationMode, isProjectorWindow } from '../store/store.ts';
 export { createSceneTextLocalizer, useFeatureTexts, useHostNamer } from '../store/texts.ts';
 export type { AppState, RunCursor } from '../store/types.ts';
 export { closeDialog, openDialog } from '../store/view/open-dialog.ts';

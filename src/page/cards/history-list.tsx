@@ -1,7 +1,7 @@
 import './history-list.css';
 import { type AriaRole, type ReactNode, useMemo, useState } from 'react';
+import type { Job } from '#base/job.ts';
 import { usToMs } from '#base/time.ts';
-import type { Work } from '#base/work.ts';
 import { parseAddress } from '#engine/cluster/names.ts';
 import type { QueryScalar } from '#scenario/conditions/values.ts';
 import { formatScriptLine } from '#texts/describe/phrases.ts';
@@ -18,7 +18,7 @@ import {
 import type { ValueChange } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { Button } from '../controls/button.tsx';
-import { useWork } from '../hooks/use-work.ts';
+import { useJob } from '../hooks/use-job.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { useTextContext } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
@@ -47,7 +47,7 @@ function useHistory(
 
   const { found, collect } = useMemo(() => {
     const rows: Found[] = [];
-    function* collectRows(): Work<true> {
+    function* collectRows(): Job<true> {
       rows.length = 0;
       const search =
         'field' in subject ? searchValueHistory(timeline, subject, step) : searchEntryHistory(timeline, subject, step);
@@ -61,7 +61,7 @@ function useHistory(
     return { found: rows, collect: collectRows };
   }, [timeline, subject, step, limit]);
 
-  return { found, isDone: useWork(collect, { isUrgent: true }) === true };
+  return { found, isDone: useJob(collect, { isUrgent: true }) === true };
 }
 
 /** Tells how a value or an entry came to be, oldest first. Each row leads to its event. `subject` must be memoized. */

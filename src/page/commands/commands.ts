@@ -1,5 +1,5 @@
 import { assertNever } from '#base/assert.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Command } from '#raft/command.ts';
@@ -166,7 +166,7 @@ function linkCommands(a: Address, b: Address, context: CommandContext): readonly
   return [...withOptions({ contextMenu: 'compact' }, [...primary, ...oneWay, edit]), opposite];
 }
 
-function* findCreationStep(timeline: Timeline, entry: EntryCopy): Work<number | null, number> {
+function* findCreationStep(timeline: Timeline, entry: EntryCopy): Job<number | null, number> {
   for (const milestone of searchEntryHistory(timeline, entry, timeline.steps)) {
     if (milestone?.kind === 'created') return milestone.step;
     yield 0;

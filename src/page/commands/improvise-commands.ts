@@ -21,7 +21,7 @@ import {
   withOptions,
 } from '../store/command.ts';
 import { getCurrentRun, getRunRules, isSceneDraft } from '../store/current-run.ts';
-import { createInitialSnapshot } from '../store/new-place.ts';
+import { createInitialDocument } from '../store/new-place.ts';
 import { extendTimeline } from '../store/playback/playhead.ts';
 import { appStore, currentTimeline, isPresentationMode, keepEditedScene, seekToCursor } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
@@ -110,7 +110,7 @@ export function startNewCluster(scenario: Scenario, name: string, playing: boole
   const isInScene = getCurrentRun(state).base === 'scene' && !isSceneDraft(state) && !isSmallProtocol(state.scenario);
 
   if (isInScene || isPresentationMode(state)) {
-    const cluster = createInitialSnapshot(scenario, { kind: 'custom' }, getTexts(state.language).shell);
+    const cluster = createInitialDocument(scenario, { kind: 'custom' }, getTexts(state.language).shell);
     state.reviseRun((_, now) => withDetour(now, cluster, name), false);
   } else openTool('scene', { scenario, source: { kind: 'custom' } });
   if (playing) state.play();

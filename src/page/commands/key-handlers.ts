@@ -6,7 +6,7 @@ import { startPresenting } from '../scene/presenting.ts';
 import { getAnswerKeyHandler } from '../scene/quiz.ts';
 import { createCommandContext, hasKey, type UiCommand } from '../store/command.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
-import { appStore, isAudienceWindow, isPresentationMode } from '../store/store.ts';
+import { appStore, isPresentationMode, isProjectorWindow } from '../store/store.ts';
 import type { AppStore } from '../store/types.ts';
 import { isCharacter, type KeyPress } from './keyboard-shortcuts.ts';
 import { generatePageCommands } from './page-commands.ts';
@@ -39,7 +39,7 @@ export function findKeyHandler({ key, typed }: KeyPress): (() => void) | null {
   if (isCharacter(key) && !state.preferences.singleKeys) return null;
   if (state.route !== null) return findCommandHandler(key, state);
   if (key === 'F5' && (isPresenting || followsEscape)) return pressStartButton;
-  if (isAudienceWindow(state) && state.overlay.frozen && key !== 'F') return null;
+  if (isProjectorWindow(state) && state.overlay.frozen && key !== 'F') return null;
   // A clicker's blank button sends B, so only digits answer in a presentation.
   const letters = isPresenting ? '' : 'ABCDEFGHI';
   const answer = getAnswerKeyHandler(isCharacter(key) ? letters.indexOf(key) + 1 || Number(key) : 0);

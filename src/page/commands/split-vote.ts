@@ -1,10 +1,10 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { type ClusterAction, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { applyActionsAtCursor } from '../store/branches/branching.ts';
-import { getSnapshotBranch } from '../store/current-run.ts';
-import type { UndoSnapshot } from '../store/types.ts';
+import { getCurrentBranch } from '../store/current-run.ts';
+import type { RunDocument } from '../store/types.ts';
 
 /** Bounds a trial in a run with very many events. */
 const MAX_TRIAL_STEPS = 500;
@@ -16,8 +16,8 @@ function listRivalSets(servers: readonly Address[]): Address[][] {
   return subsets.filter(({ length }) => length > 1).sort((a, b) => a.length - b.length);
 }
 
-function splitsVote(snapshot: UndoSnapshot, actions: readonly ClusterAction[]): boolean {
-  const { timeline } = getSnapshotBranch(applyActionsAtCursor(snapshot, actions, String));
+function splitsVote(snapshot: RunDocument, actions: readonly ClusterAction[]): boolean {
+  const { timeline } = getCurrentBranch(applyActionsAtCursor(snapshot, actions, String));
   // No other timer can expire and interfere before the shortest timeout, once the vote requests have reset it.
   timeline.extendTo({ atUs: snapshot.cursor.atUs + timeline.spec.electionTimeout.lowUs, maxSteps: MAX_TRIAL_STEPS });
   const changes = timeline.laneChanges.filter(({ step }) => step > snapshot.cursor.step);
@@ -33,8 +33,8 @@ function splitsVote(snapshot: UndoSnapshot, actions: readonly ClusterAction[]): 
  * Finds, by trial, the fewest servers whose timeouts at the cursor end in an election without a winner. The leader
  * crashes first if its vote would decide every such election. Null if nothing works, as with pre-votes.
  */
-export function* findSplitVoteActions(snapshot: UndoSnapshot): Work<readonly ClusterAction[] | null, number> {
-  const world = getSnapshotBranch(snapshot).timeline.worldAt(snapshot.cursor.step);
+export function* findSplitVoteActions(snapshot: RunDocument): Job<readonly ClusterAction[] | null, number> {
+  const world = getCurrentBranch(snapshot).timeline.worldAt(snapshot.cursor.step);
   const followers = world.hosts
     .filter(({ up, paused, state }) => up && !paused && state.kind === 'server' && state.raft.role !== 'leader')
     .map(({ address }) => address);

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import type { RunScan } from '#timeline/query-scan.ts';
-import { useWork } from '../hooks/use-work.ts';
+import { useJob } from '../hooks/use-job.ts';
 import { useTexts } from '../store/texts.ts';
 import { Button } from './button.tsx';
 
@@ -36,7 +36,7 @@ export function useScans(scans: readonly RunScan[], step: number): ScanProgress 
   const behind = scans.find((scan) => scan.step < step);
   const minStep = Math.min(step, ...scans.map((scan) => scan.step));
   const catchUp = useMemo(() => (behind === undefined ? null : () => behind.scanIncrementally(step)), [behind, step]);
-  useWork(catchUp, { isPaused: isStopped, renderSliceMs: 0, isUrgent: true });
+  useJob(catchUp, { isPaused: isStopped, renderSliceMs: 0, isUrgent: true });
   const progress = step <= 0 || behind === undefined ? 1 : (minStep + 1) / (step + 1);
   return { progress, isStopped, stop: () => setStopped(true), resume: () => setStopped(false) };
 }

@@ -14,8 +14,8 @@ import { layOutElectionHistogram } from '#picture/layout/elections.ts';
 import { getTermCssVariables, getTermPatternFill } from '#picture/marks/term-pattern.ts';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
 import { Button } from '../controls/button.tsx';
+import { useJob } from '../hooks/use-job.ts';
 import { useElementSize } from '../hooks/use-size.ts';
-import { useWork } from '../hooks/use-work.ts';
 import type { SceneDiagramProps } from '../scene/diagram-options.ts';
 import { getWorldAtCursor, useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { useFeatureTexts } from '../store/texts.ts';
@@ -57,7 +57,7 @@ function getSeries(spec: ClusterSpec, times: ElectionTiming): ElectionSeries {
 /** Simulates the rest of the series in time slices. */
 function useSimulation(series: ElectionSeries, isPaused: boolean): void {
   const simulate = useCallback(() => series.simulate(), [series]);
-  useWork(simulate, { isPaused, renderSliceMs: 0 });
+  useJob(simulate, { isPaused, renderSliceMs: 0 });
 }
 
 function withScenarioValue(choices: readonly number[], ownUs: number): readonly number[] {

@@ -8,7 +8,7 @@ import {
   CLAIM_ROW_HEIGHT,
   formatMessageLinePath,
   getLaneY,
-  type SpaceTimeFrame,
+  type SpaceTimeGeometry,
   timeToX,
 } from '#picture/space-time/layout.ts';
 import { drawRequestLanes } from '#picture/space-time/request-lanes.ts';
@@ -34,7 +34,7 @@ import { useAccentedStep } from './accented-step.ts';
 /** Overlays of the space-time diagram that follow the cursor and the selection. */
 
 interface FrameProps {
-  readonly frame: SpaceTimeFrame;
+  readonly frame: SpaceTimeGeometry;
   readonly timeline: Timeline;
 }
 
@@ -124,7 +124,7 @@ export function TimeCursor({
   frame,
   futureOpacity,
 }: {
-  readonly frame: SpaceTimeFrame;
+  readonly frame: SpaceTimeGeometry;
   readonly futureOpacity: number;
 }) {
   const moving = useRef<HTMLDivElement>(null);

@@ -30,10 +30,10 @@ import {
 import { findLatestElection, fitWindowToElection } from '#picture/space-time/election-window.ts';
 import { withoutIdleMessages } from '#picture/space-time/idle-messages.ts';
 import {
-  createSpaceTimeFrame,
+  createSpaceTimeGeometry,
   findNearestMessageLine,
   getLaneY,
-  type SpaceTimeFrame,
+  type SpaceTimeGeometry,
   type TimeWindow,
   timeToX,
   xToTime,
@@ -218,7 +218,7 @@ function useDiagram(size: Size, showsIdle: boolean) {
   const frame = useMemo(() => {
     const hosts = lanes.split(',').map(Number);
     const tracks = hosts.map((address) => countWantedTracks(spec, address));
-    return { ...createSpaceTimeFrame(size, hosts, window, claims, 12, tracks), left, right, scale };
+    return { ...createSpaceTimeGeometry(size, hosts, window, claims, 12, tracks), left, right, scale };
   }, [size, lanes, spec, window, claims, left, right, scale]);
 
   const { isDebugging } = useLayout();
@@ -406,7 +406,7 @@ function Toolbar({
 }
 
 /** A lane's name, as a button for its host. The first one is a tab stop, and the arrow keys reach the others. */
-function LaneHeader({ frame, host }: { readonly frame: SpaceTimeFrame; readonly host: ClusterHost }) {
+function LaneHeader({ frame, host }: { readonly frame: SpaceTimeGeometry; readonly host: ClusterHost }) {
   const id = host.address;
   const kind = isClient(id) ? 'client' : 'server';
   const name = useHostNamer()(id);
@@ -442,7 +442,7 @@ function getPointerPosition({ currentTarget, clientX, clientY }: MouseEvent): Po
 }
 
 /** Dragging on the time axis moves the cursor. */
-function Axis({ frame }: { readonly frame: SpaceTimeFrame }) {
+function Axis({ frame }: { readonly frame: SpaceTimeGeometry }) {
   const seek = (event: PointerEvent): void => appStore.getState().seekTime(xToTime(frame, getPointerPosition(event).x));
   const grab = (event: PointerEvent): void => {
     if (event.button !== 0) return;
@@ -481,7 +481,7 @@ const MARKS_WITHOUT_CARD: readonly MarkKind[] = [
  */
 function onClick(
   event: MouseEvent<SVGSVGElement>,
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   { slants, stations }: SpaceTimeDrawing,
 ): void {
   const store = appStore.getState();

@@ -5,7 +5,7 @@ import { describeActionChanges } from '#texts/describe/action-changes.ts';
 import { findActionChanges } from '#timeline/editing/action-changes.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { describeSettingChanges } from '../dialogs/setting-changes.ts';
-import { useWork } from '../hooks/use-work.ts';
+import { useJob } from '../hooks/use-job.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useTextContext } from '../store/texts.ts';
@@ -32,7 +32,7 @@ export function useBranchChanges(original: Branch, changed: Branch): string[] {
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- as above
     [original.timeline, changed.timeline, originalSpec, changedSpec],
   );
-  const changes = useWork(compare, { isUrgent: true });
+  const changes = useJob(compare, { isUrgent: true });
 
   const labels = texts.branches.received;
   const settings = describeSettingChanges(before, after, texts);

@@ -1,6 +1,6 @@
 import { getLeadershipStatus, type LeadershipStatus } from '#analysis/preconditions/stall.ts';
+import { runToCompletion } from '#base/job.ts';
 import { createWeakCache } from '#base/memoize.ts';
-import { runToCompletion } from '#base/work.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { isClientOrder, type World } from '#engine/cluster/types.ts';
 import { isSmallProtocol } from '#scenario/types.ts';

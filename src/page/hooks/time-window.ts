@@ -3,7 +3,7 @@ import { type RefObject, useCallback, useEffect, useRef, useState } from 'react'
 import { clamp } from '#base/clamp.ts';
 import {
   getTimeAtFraction,
-  type SpaceTimeFrame,
+  type SpaceTimeGeometry,
   scrollWindowToTime,
   type TimeWindow,
   type VisibleStepRange,
@@ -122,7 +122,7 @@ const MAX_ALWAYS_DRAWN_EVENTS = 200;
 const DENSITY_BUCKETS = 8;
 
 /** Returns the steps and messages visible in a frame, limited to the first `steps` steps of the run. */
-export function getVisibleStepRange(timeline: Timeline, steps: number, frame: SpaceTimeFrame): VisibleStepRange {
+export function getVisibleStepRange(timeline: Timeline, steps: number, frame: SpaceTimeGeometry): VisibleStepRange {
   const { index } = timeline;
   const { left, right } = frame;
   const fromUs = getTimeAtFraction(frame, 0);

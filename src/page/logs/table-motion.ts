@@ -18,7 +18,7 @@ interface RenderedTable extends TableMoment {
   readonly source: ScenarioOrigin;
   readonly scriptDraft: string | null;
   readonly discLines: number | null;
-  readonly seats: readonly Element[];
+  readonly markers: readonly Element[];
 }
 
 /** Whether the second table follows from the first: the same run, box and ring, with entries in common. */
@@ -30,14 +30,14 @@ function isContinuous(before: RenderedTable, after: RenderedTable): boolean {
   return before.source === after.source && before.discLines === after.discLines && isSameBox && isNear;
 }
 
-/** A seat gets a new element whenever its state changes. */
-function easeSeats(before: RenderedTable, after: RenderedTable, easer: Easer): void {
-  for (const seat of after.seats) {
-    if (before.seats.includes(seat)) continue;
+/** A marker gets a new element whenever its state changes. */
+function easeTallyMarkers(before: RenderedTable, after: RenderedTable, easer: Easer): void {
+  for (const marker of after.markers) {
+    if (before.markers.includes(marker)) continue;
 
-    const isDecided = after.step > before.step && !seat.matches('.seat-open, .seat-uncounted');
-    if (isDecided) easer.play([...seat.children], { transform: ['scale(0.2)', 'scale(1.3)', 'none'] }, 'change');
-    else easer.fadeIn([seat], 'fade');
+    const isDecided = after.step > before.step && !marker.matches('.seat-open, .seat-uncounted');
+    if (isDecided) easer.play([...marker.children], { transform: ['scale(0.2)', 'scale(1.3)', 'none'] }, 'change');
+    else easer.fadeIn([marker], 'fade');
   }
 }
 
@@ -56,7 +56,7 @@ export function useTableMotion(moment: TableMoment): RefObject<HTMLDivElement | 
 
     const before = rendered.current;
     const { source, scriptDraft } = appStore.getState();
-    const after = { ...moment, source, scriptDraft, discLines, seats: [...frame.querySelectorAll('.seat')] };
+    const after = { ...moment, source, scriptDraft, discLines, markers: [...frame.querySelectorAll('.seat')] };
     rendered.current = after;
     if (before === null) return;
 
@@ -72,12 +72,12 @@ export function useTableMotion(moment: TableMoment): RefObject<HTMLDivElement | 
     if (isCut) moves.finish();
     else glideTable(frame, before, after, moves);
 
-    // That a cell or a seat is changing could give away the answer.
+    // That a cell or a marker is changing could give away the answer.
     if (isCut || after.hidden.outcomes) {
       changes.finish();
     } else if (after.step !== before.step) {
       easeCells(frame, before.picture, after.picture, after.step > before.step, changes);
-      easeSeats(before, after, changes);
+      easeTallyMarkers(before, after, changes);
     }
   });
   return ref;

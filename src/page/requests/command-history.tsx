@@ -1,6 +1,6 @@
 import '../cards/history-list.css';
 import { useCallback, useState } from 'react';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { findServingStep, listDecidingRows } from '#story/commands/deciding-rows.ts';
 import { type CommandHistory, type CommandRow, type CommandSubject, traceCommand } from '#story/commands/history.ts';
 import { findRequestOutcome, type RequestOutcome } from '#story/commands/outcome.ts';
@@ -11,7 +11,7 @@ import { describeRequest } from '#texts/describe/story/requests.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { HistoryLink, leaveHistory } from '../cards/history-list.tsx';
 import { Button } from '../controls/button.tsx';
-import { useWork } from '../hooks/use-work.ts';
+import { useJob } from '../hooks/use-job.ts';
 import { openPane } from '../layout/panes.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { getHiddenValues } from '../scene/focus.ts';
@@ -37,7 +37,7 @@ export function useCommandHistory(subject: CommandSubject): HistoryState {
   const isHidden = useAppState((state) => getHiddenValues(state).outcomes);
 
   const trace = useCallback(
-    function* (): Work<HistoryState> {
+    function* (): Job<HistoryState> {
       const history = yield* traceCommand(timeline, subject, step);
       const outcome = history && findRequestOutcome(timeline, history.command.sentStep, step);
       if (history === null || outcome === null) return 'notSent';
@@ -45,7 +45,7 @@ export function useCommandHistory(subject: CommandSubject): HistoryState {
     },
     [timeline, subject, step],
   );
-  const found = useWork(isHidden ? null : trace, { isUrgent: true });
+  const found = useJob(isHidden ? null : trace, { isUrgent: true });
   return isHidden ? 'hidden' : (found ?? 'searching');
 }
 

@@ -1,5 +1,5 @@
+import type { Job } from '#base/job.ts';
 import { createWeakCache, weakMemoize } from '#base/memoize.ts';
-import type { Work } from '#base/work.ts';
 import { stateHash, stateHashIncrementally } from '#engine/cluster/encode.ts';
 import type { World } from '#engine/cluster/types.ts';
 import type { LinkNote, NoteMark } from '#scenario/links/link-screen.ts';
@@ -8,7 +8,7 @@ import { Timeline } from '#timeline/timeline.ts';
 import { listLineage } from '../store/current-run.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { clampCursorToRun, extendTimeline } from '../store/playback/playhead.ts';
-import type { AppState, Branch, RunNote, UndoSnapshot } from '../store/types.ts';
+import type { AppState, Branch, RunDocument, RunNote } from '../store/types.ts';
 
 /**
  * Attaches a note to its moment. A note names no branch, since a reply may add a what-if or lose one. Any run with
@@ -79,7 +79,7 @@ export function peekMoment({ spec }: Timeline, moment: NoteMoment): boolean | un
   return getKnownMoments(spec).get(toKey(moment));
 }
 
-export function* hasMoment(timeline: Timeline, moment: NoteMoment): Work<boolean, number> {
+export function* hasMoment(timeline: Timeline, moment: NoteMoment): Job<boolean, number> {
   const known = peekMoment(timeline, moment);
   if (known !== undefined) return known;
 
@@ -100,7 +100,7 @@ export function* hasMoment(timeline: Timeline, moment: NoteMoment): Work<boolean
   return isFound;
 }
 
-type NotedRuns = Pick<UndoSnapshot, 'scenario' | 'source' | 'branches' | 'branchId' | 'notes' | 'sharedMoment'>;
+type NotedRuns = Pick<RunDocument, 'scenario' | 'source' | 'branches' | 'branchId' | 'notes' | 'sharedMoment'>;
 
 /**
  * Returns the runs in the order in which a note looks for its moment. Runs share their past, so several may have it, and
@@ -118,12 +118,12 @@ function listRunsForNote(runs: NotedRuns, note: LinkNote): readonly Branch[] {
 }
 
 /** Returns the run that has a note's moment, or null. */
-export function* locateNote(runs: NotedRuns, note: LinkNote): Work<Branch | null, number> {
+export function* locateNote(runs: NotedRuns, note: LinkNote): Job<Branch | null, number> {
   for (const branch of listRunsForNote(runs, note)) if (yield* hasMoment(branch.timeline, note)) return branch;
   return null;
 }
 
 /** Whether a note's moment is known to be in none of the runs. */
-export function isMomentMissing({ branches }: Pick<UndoSnapshot, 'branches'>, note: NoteMoment): boolean {
+export function isMomentMissing({ branches }: Pick<RunDocument, 'branches'>, note: NoteMoment): boolean {
   return branches.every(({ timeline }) => peekMoment(timeline, note) === false);
 }

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { LinkNote } from '#scenario/links/link-screen.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { isInOwnWhatIf } from '../store/current-run.ts';
@@ -18,7 +18,7 @@ export function findShownNote(state: AppState): number | null {
   return findNoteAtCursor(state);
 }
 
-function* prepareNote(note: LinkNote): Work<Branch | null, number> {
+function* prepareNote(note: LinkNote): Job<Branch | null, number> {
   const branch = yield* locateNote(appStore.getState(), note);
   if (branch !== null) yield* extendTimeline(branch.timeline, { steps: note.cursor.step });
   return branch;

@@ -8,8 +8,8 @@ import { scriptRuntimePort } from '../store/ports.ts';
 import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
-import { openAudienceWindow } from './audience.ts';
 import { confirmPresenting, startPresenting } from './presenting.ts';
+import { openProjectorWindow } from './projector.ts';
 
 /** Starts a presentation, on one screen or with the speaker's window. */
 export default function PresentDialog() {
@@ -20,7 +20,7 @@ export default function PresentDialog() {
 
   const withSpeaker = (): void => {
     startPresenting('speaker');
-    if (!openAudienceWindow()) appStore.getState().setNotice({ kind: 'problem', text: present.refused });
+    if (!openProjectorWindow()) appStore.getState().setNotice({ kind: 'problem', text: present.refused });
   };
 
   return (

@@ -1,5 +1,5 @@
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { appStore, isAudienceWindow } from '../store/store.ts';
+import { appStore, isProjectorWindow } from '../store/store.ts';
 import { leaveViewMode } from '../store/view/page-actions.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 
@@ -7,7 +7,7 @@ import { updateOverlay } from '../store/view/presentation-overlay.ts';
 
 export function exitPresentationMode(): void {
   if (document.fullscreenElement) toggleFullScreen();
-  if (isAudienceWindow(appStore.getState())) return;
+  if (isProjectorWindow(appStore.getState())) return;
   updateOverlay({ blank: false, frozen: false, hand: 'none', showsStory: false, showsCode: false, showsEditor: false });
   leaveViewMode();
 }

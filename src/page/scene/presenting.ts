@@ -12,9 +12,9 @@ import { findSettledStop, getRunStops, getStopFinder } from '../store/scene/scen
 import { getStopSelection } from '../store/scene/stop-selection.ts';
 import {
   appStore,
-  isAudienceWindow,
   isEmbedded,
   isPresentationMode,
+  isProjectorWindow,
   searchRunAhead,
   seekToCursor,
 } from '../store/store.ts';
@@ -73,7 +73,7 @@ export function startPresenting(mode: 'presentation' | 'speaker'): void {
  */
 export function togglePresentationMode(): void {
   const state = appStore.getState();
-  if (isEmbedded(state) || isAudienceWindow(state) || state.view.mode === 'speaker') toggleFullScreen();
+  if (isEmbedded(state) || isProjectorWindow(state) || state.view.mode === 'speaker') toggleFullScreen();
   else if (!isPresentationMode(state)) confirmPresenting(() => startPresenting('presentation'));
   else if (document.fullscreenElement || isFullScreenPending()) exitPresentationMode();
   else toggleFullScreen();

@@ -1,6 +1,6 @@
 import type { CorrectAnswer, RunStop } from '#analysis/questions/answer.ts';
 import { isGuessCorrect } from '#analysis/questions/guess.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { type Scenario, withStops } from '#scenario/types.ts';
 import { compareCursors, type SceneStop } from '#timeline/stop-finder.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';

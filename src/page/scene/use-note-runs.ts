@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { LinkNote } from '#scenario/links/link-screen.ts';
-import { useWork } from '../hooks/use-work.ts';
+import { useJob } from '../hooks/use-job.ts';
 import { useAppStateShallow } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { Branch } from '../store/types.ts';
@@ -13,7 +13,7 @@ export interface NoteRun {
   readonly isInCurrentRun: boolean;
 }
 
-function* locateNotes(notes: readonly LinkNote[]): Work<readonly NoteRun[], number> {
+function* locateNotes(notes: readonly LinkNote[]): Job<readonly NoteRun[], number> {
   const state = appStore.getState();
   const found: NoteRun[] = [];
   for (const note of notes) {
@@ -36,5 +36,5 @@ export function useNoteRuns(notes: readonly LinkNote[]): readonly NoteRun[] | nu
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- as above
     [notes, runs],
   );
-  return useWork(locate, { isUrgent: true });
+  return useJob(locate, { isUrgent: true });
 }

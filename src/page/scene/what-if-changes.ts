@@ -10,7 +10,7 @@ import { listScriptReleases } from '#timeline/source-map.ts';
 import { findSteeringCommand, startsUserAction } from '#timeline/steering.ts';
 import type { AppliedAction, Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
-import { getSnapshotBranch, isShownToOthers, listLineage } from '../store/current-run.ts';
+import { getCurrentBranch, isShownToOthers, listLineage } from '../store/current-run.ts';
 import type { AppState, Branch } from '../store/types.ts';
 
 /** Tells the user's changes in a what-if from what its original would have done anyway. */
@@ -34,7 +34,7 @@ function haveOtherSettings({ timeline: a }: Branch, { timeline: b }: Branch): bo
 
 /** Returns the actions that the user has added or moved, as far as the what-if has applied them. */
 export function listOwnActions(state: AppState, original: Branch): AppliedAction[] {
-  const { timeline } = getSnapshotBranch(state);
+  const { timeline } = getCurrentBranch(state);
   const [first] = listForks(state, original)[0] ?? [];
   if (first === undefined) return [];
 
@@ -69,7 +69,7 @@ export function listOwnActions(state: AppState, original: Branch): AppliedAction
  * those would have done is no effect of the change. That run is then the what-if without its own actions.
  */
 export function getUnchangedRun(state: AppState, original: Branch): Timeline {
-  const { timeline } = getSnapshotBranch(state);
+  const { timeline } = getCurrentBranch(state);
   const own = listOwnActions(state, original);
   const forkStep = findForkStep(state, original);
   const releases = listScriptReleases(original.timeline.spec, timeline.worldAt(forkStep));
@@ -94,7 +94,7 @@ export function listOwnBrokenRules(state: AppState, original: Branch): ReturnTyp
 const MAX_NAMED_CHANGES = 3;
 
 function describeOwnActions(state: AppState, own: readonly AppliedAction[], { texts, name }: TextContext): string[] {
-  const { timeline } = getSnapshotBranch(state);
+  const { timeline } = getCurrentBranch(state);
   const { spec } = timeline;
   const past = summarizeDrivenSequences(own.filter(({ action }) => startsUserAction(spec, action)))
     .filter(({ step }) => step <= state.cursor.step)
@@ -140,7 +140,7 @@ export function describeWhatIf(
 ): { readonly tag: string; readonly above: string } {
   const { texts } = context;
   const { whatIf, changes, bugs, withSettings } = texts.scenePlayback;
-  const { name: title, isDetour = false, timeline } = getSnapshotBranch(state);
+  const { name: title, isDetour = false, timeline } = getCurrentBranch(state);
 
   const before = listNotRaftReasons(getBranchScenario(state, original), original.timeline, original.cursor.step, texts);
   const reasons = listNotRaftReasons(state.scenario, timeline, state.cursor.step, texts);

@@ -1,6 +1,6 @@
 import { LIBRARY } from 'virtual:library';
-import type { Work } from '#base/work.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import type { Job } from '#base/job.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { type Language, loadTexts } from '#texts/index.ts';
 import type { Feature } from '../store/feature.ts';
 import type { SearchEntry } from '../store/search-entry.ts';
@@ -47,8 +47,8 @@ export async function loadLibrarySearch(language: Language, features: readonly F
 
   const all: SearchEntry[] = [...sceneEntries, ...listBeliefEntries(language), ...featureEntries];
   const entries = all.filter(({ kind }) => kind !== 'manual');
-  const index = await runWork(buildIndex(entries));
-  const manualIndex = await runWork(buildIndex(all.filter(({ kind }) => kind === 'manual')));
+  const index = await runJob(buildIndex(entries));
+  const manualIndex = await runJob(buildIndex(all.filter(({ kind }) => kind === 'manual')));
 
   return {
     isPartial: [...messages, scenes, ...others].some(({ status }) => status === 'rejected'),
@@ -68,7 +68,7 @@ export async function loadLibrarySearch(language: Language, features: readonly F
   };
 }
 
-function* buildIndex(entries: readonly SearchEntry[]): Work<SearchIndex<SearchEntry>> {
+function* buildIndex(entries: readonly SearchEntry[]): Job<SearchIndex<SearchEntry>> {
   const index = new SearchIndex<SearchEntry>();
   for (const entry of entries) {
     index.add(entry);

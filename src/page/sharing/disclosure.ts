@@ -44,38 +44,38 @@ const PERMITTED = {
   students: ['title'],
 } as const satisfies Record<string, readonly PrivatePart[]>;
 
-export type Audience = keyof typeof PERMITTED;
+export type LinkPurpose = keyof typeof PERMITTED;
 
-function permits(audience: Audience, part: PrivatePart): boolean {
-  const parts: readonly PrivatePart[] = PERMITTED[audience];
+function permits(purpose: LinkPurpose, part: PrivatePart): boolean {
+  const parts: readonly PrivatePart[] = PERMITTED[purpose];
   return parts.includes(part);
 }
 
 const DISCLOSED_FIELDS = [
-  ...listFields(['work', 'view'], 'audience'),
-  ...listFields(['work', 'view'], 'recipient'),
+  ...listFields(['document', 'view'], 'projector'),
+  ...listFields(['document', 'view'], 'recipient'),
 ].filter((name): name is DisclosedField => !WITHHELD_FIELDS.some((withheld) => withheld === name));
 
-export async function disclose(state: AppState, audience: Audience): Promise<Disclosed> {
+export async function disclose(state: AppState, purpose: LinkPurpose): Promise<Disclosed> {
   // A presentation or a frame does not show the notes, so its user could not know that they are sent.
-  const hasNotes = permits(audience, 'notes') && !isShownToOthers(state);
+  const hasNotes = permits(purpose, 'notes') && !isShownToOthers(state);
   const presentsCode = isPresentationMode(state) && getLayout(state).column === 'code';
   const hasEditor = state.scriptDraft !== null && !presentsCode;
 
   const derived = {
     scriptLine: hasEditor ? (getScriptLine(state) ?? 0) : null,
     hasStops: hasStops(state),
-    debug: permits(audience, 'queries') ? getSharedDebug(state) : undefined,
-    hasOriginal: permits(audience, 'original'),
+    debug: permits(purpose, 'queries') ? getSharedDebug(state) : undefined,
+    hasOriginal: permits(purpose, 'original'),
   };
   const fields: Disclosed['state'] = {
     ...pickFields(state, DISCLOSED_FIELDS),
     ...getSharedPanes(state, presentsCode),
-    scenario: await discloseScenario(state.scenario, audience),
-    branches: await Promise.all(state.branches.map((branch) => discloseBranch(branch, audience))),
-    view: await discloseView(state, audience),
+    scenario: await discloseScenario(state.scenario, purpose),
+    branches: await Promise.all(state.branches.map((branch) => discloseBranch(branch, purpose))),
+    view: await discloseView(state, purpose),
     notes: hasNotes ? state.notes : [],
-    sharedMoment: permits(audience, 'title') ? state.sharedMoment : null,
+    sharedMoment: permits(purpose, 'title') ? state.sharedMoment : null,
   };
   return { ...derived, state: fields };
 }
@@ -108,44 +108,44 @@ export async function hasSpeakerNotes(state: AppState): Promise<boolean> {
   return !isDeepEqual(listPrivateParts((await disclose(state, 'recipient')).state), listPrivateParts(state));
 }
 
-async function discloseBranch({ stops, setup, ...branch }: Branch, audience: Audience): Promise<Branch> {
+async function discloseBranch({ stops, setup, ...branch }: Branch, purpose: LinkPurpose): Promise<Branch> {
   return {
     ...branch,
-    ...(stops && { stops: discloseStops(stops, audience) }),
-    ...(setup && { setup: { ...setup, scenario: await discloseScenario(setup.scenario, audience) } }),
+    ...(stops && { stops: discloseStops(stops, purpose) }),
+    ...(setup && { setup: { ...setup, scenario: await discloseScenario(setup.scenario, purpose) } }),
   };
 }
 
 /** An active playlist holds its own scenes whole. */
-async function discloseView(state: AppState, audience: Audience): Promise<AppState['view']> {
+async function discloseView(state: AppState, purpose: LinkPurpose): Promise<AppState['view']> {
   if (!needsListLink(state.view.list ?? '')) return state.view;
-  return { ...state.view, list: formatLecture(await discloseLecture(getActiveLecture(state), audience)) };
+  return { ...state.view, list: formatLecture(await discloseLecture(getActiveLecture(state), purpose)) };
 }
 
-export async function discloseLecture({ id, title, list }: Lecture, audience: Audience): Promise<Lecture> {
-  return { id, title, list: await Promise.all(list.map((item) => discloseItem(item, audience))) };
+export async function discloseLecture({ id, title, list }: Lecture, purpose: LinkPurpose): Promise<Lecture> {
+  return { id, title, list: await Promise.all(list.map((item) => discloseItem(item, purpose))) };
 }
 
-async function discloseItem(item: PlaylistItem, audience: Audience): Promise<PlaylistItem> {
+async function discloseItem(item: PlaylistItem, purpose: LinkPurpose): Promise<PlaylistItem> {
   const discloseWhatIf = async (whatIf: ClassWhatIf): Promise<ClassWhatIf> => ({
     ...whatIf,
-    scenario: await discloseScenario(whatIf.scenario, audience),
+    scenario: await discloseScenario(whatIf.scenario, purpose),
   });
 
   const copy = { ...item };
-  if (copy.own !== undefined) copy.own = { ...copy.own, scenario: await discloseScenario(copy.own.scenario, audience) };
+  if (copy.own !== undefined) copy.own = { ...copy.own, scenario: await discloseScenario(copy.own.scenario, purpose) };
   if (copy.whatIfs !== undefined) copy.whatIfs = await Promise.all(copy.whatIfs.map(discloseWhatIf));
   return copy;
 }
 
 /** A script and a program keep their line numbers, by which the run refers to them. */
-export async function discloseScenario(scenario: Scenario, audience: Audience): Promise<Scenario> {
-  if (permits(audience, 'speakerNotes')) return scenario;
+export async function discloseScenario(scenario: Scenario, purpose: LinkPurpose): Promise<Scenario> {
+  if (permits(purpose, 'speakerNotes')) return scenario;
 
   const { beats, script, code } = scenario;
-  const keepsComments = permits(audience, 'comments');
+  const keepsComments = permits(purpose, 'comments');
   const copy = { ...scenario };
-  if (beats !== undefined) copy.beats = discloseStops(beats, audience);
+  if (beats !== undefined) copy.beats = discloseStops(beats, purpose);
   if (code !== undefined && !keepsComments) copy.code = withoutCodeComments(code);
   if (script === undefined) return copy;
 
@@ -155,8 +155,8 @@ export async function discloseScenario(scenario: Scenario, audience: Audience): 
   return { ...copy, script: { ...script, text } };
 }
 
-function discloseStops(stops: readonly StopJson[], audience: Audience): readonly StopJson[] {
-  return permits(audience, 'speakerNotes') ? stops : stops.map((stop) => omit(stop, 'notes'));
+function discloseStops(stops: readonly StopJson[], purpose: LinkPurpose): readonly StopJson[] {
+  return permits(purpose, 'speakerNotes') ? stops : stops.map((stop) => omit(stop, 'notes'));
 }
 
 const DOCSTRING = /^[ \t]*(?<quotes>"{3}|'{3}|"|')[\s\S]*?\k<quotes>/;

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { NoteMark } from '#scenario/links/link-screen.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { choosePaneForMark } from '../layout/picture-split.ts';
@@ -32,7 +32,7 @@ function revealMark(place: Place, mark: NoteMark | undefined, isPhone: boolean):
 }
 
 /** Returns a link's place as it opens for its recipient. The place comes with its sender's moment and panes. */
-export function* enterReader(sent: Place, { openingNote, isPhone }: ReaderOptions): Work<Place, number> {
+export function* enterReader(sent: Place, { openingNote, isPhone }: ReaderOptions): Job<Place, number> {
   if (isShownToOthers(sent)) return sent;
 
   const isRead = isPlainRun(sent) && sent.besideId === null && hasSomethingToRead(sent, isPhone);

@@ -1,4 +1,4 @@
-import type { AsyncWork, Work } from '#base/work.ts';
+import type { AsyncJob, Job } from '#base/job.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '#scenario/checks/check-code.ts';
 import { applyScenarioPatch, createScenarioPatch, type LinkScreen } from '#scenario/links/link-screen.ts';
@@ -9,7 +9,7 @@ import { findScriptEnd } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getBranchScenario, withBranchName, withVariantBranch } from '../store/branches/branching.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
-import { getSnapshotBranch } from '../store/current-run.ts';
+import { getCurrentBranch } from '../store/current-run.ts';
 import type { Disclosed } from '../store/link-types.ts';
 import { MAX_SYNC_SEEK_STEPS } from '../store/playback/look-ahead.ts';
 import { clampCursorToRun } from '../store/playback/playhead.ts';
@@ -26,13 +26,13 @@ export function getCursorIn(state: Disclosed['state'], { id, timeline }: Branch,
   if (id === state.branchId) return cursor;
   timeline.extendTo({ atUs: cursor.atUs, maxSteps: MAX_SYNC_SEEK_STEPS });
   return {
-    step: findMatchingStep(getSnapshotBranch(state).timeline, cursor.step, cursor.atUs, timeline),
+    step: findMatchingStep(getCurrentBranch(state).timeline, cursor.step, cursor.atUs, timeline),
     atUs: cursor.atUs,
   };
 }
 
 /** Describes the second run of a comparison by its differences from the first. */
-export function* describeBeside(state: Disclosed['state'], [first, second]: readonly [Branch, Branch]): Work<Beside> {
+export function* describeBeside(state: Disclosed['state'], [first, second]: readonly [Branch, Branch]): Job<Beside> {
   const scenarioOf = (branch: Branch) => toScenarioWithActions(getBranchScenario(state, branch), branch.timeline);
   const { step } = getCursorIn(state, second, state.cursor);
   return {
@@ -45,9 +45,9 @@ export function* describeBeside(state: Disclosed['state'], [first, second]: read
 }
 
 /** Returns the place with a link's second run beside the current one, which must be at the link's moment. */
-export async function* withBeside(place: Place, beside: Beside, { report, cause }: ReadContext): AsyncWork<Place> {
+export async function* withBeside(place: Place, beside: Beside, { report, cause }: ReadContext): AsyncJob<Place> {
   const { patch, names, step, fingerprint, isCurrent } = beside;
-  const first = getSnapshotBranch(place);
+  const first = getCurrentBranch(place);
   const parsed = await prepareScenario(
     applyScenarioPatch(toScenarioWithActions(place.scenario, first.timeline), patch),
   );

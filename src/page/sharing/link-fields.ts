@@ -1,6 +1,6 @@
-import type { AsyncWork } from '#base/work.ts';
+import type { AsyncJob } from '#base/job.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { getComparedBranches } from '../store/branches/comparison.ts';
 import type { FieldName, Scope } from '../store/fields.ts';
 import type { Disclosed } from '../store/link-types.ts';
@@ -48,7 +48,7 @@ interface OmittedRow {
   readonly reason: string;
 }
 
-type VisibleField = FieldName<Scope, 'audience' | 'recipient'>;
+type VisibleField = FieldName<Scope, 'projector' | 'recipient'>;
 
 /** The rows of a feature that has been removed may stay. */
 export type LinkFieldTable<Name extends string = VisibleField> = Record<Name, CarriedRow | OmittedRow>;
@@ -60,12 +60,12 @@ export function loadComparisonLinks() {
 const writeBeside: FieldWriter = async ({ state }) => {
   const pair = getComparedBranches(state);
   if (pair === null) return {};
-  return { screen: { beside: await runWork((await loadComparisonLinks()).describeBeside(state, pair)) } };
+  return { screen: { beside: await runJob((await loadComparisonLinks()).describeBeside(state, pair)) } };
 };
 
 const readBeside: FieldReader = async (place, { screen }, context) => {
   if (screen?.beside === undefined) return place;
-  return runWork((await loadComparisonLinks()).withBeside(place, screen.beside, context));
+  return runJob((await loadComparisonLinks()).withBeside(place, screen.beside, context));
 };
 
 const IN_RUN = { write: 'run', read: 'run' } as const;
@@ -134,7 +134,7 @@ export async function writeParts(content: Disclosed, view: LinkViewOptions): Pro
   return parts;
 }
 
-export async function* readParts(start: Place, parts: LinkParts, context: ReadContext): AsyncWork<Place, undefined> {
+export async function* readParts(start: Place, parts: LinkParts, context: ReadContext): AsyncJob<Place, undefined> {
   let place = start;
   for (const { read } of CARRIED_ROWS) {
     if (read !== 'run') place = await read(place, parts, context);

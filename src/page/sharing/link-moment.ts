@@ -1,7 +1,7 @@
 import { omit } from '#base/omit.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
-import { getCurrentRun, getSnapshotBranch } from '../store/current-run.ts';
+import { getCurrentBranch, getCurrentRun } from '../store/current-run.ts';
 import { extendTimeline } from '../store/playback/playhead.ts';
 import type { Place } from '../store/types.ts';
 import { enterReader } from './enter-reader.ts';
@@ -45,14 +45,14 @@ export const writeLastStep: FieldWriter = ({ state, hasStops }, { mode }) => {
   // A scene and a script have a length of their own, and a frame starts at its moment.
   if (mode === 'embed' || hasStops || getCurrentRun(state).kind === 'script') return {};
 
-  const { steps: lastStep } = getSnapshotBranch(state).timeline;
+  const { steps: lastStep } = getCurrentBranch(state).timeline;
   return lastStep > state.cursor.step ? { details: { lastStep } } : {};
 };
 
 export const readLastStep: FieldReader = (place, { details }, { afterOpen }) => {
-  const { timeline } = getSnapshotBranch(place);
+  const { timeline } = getCurrentBranch(place);
   const steps = Math.min(details?.lastStep ?? 0, place.cursor.step + MAX_STEPS_AHEAD);
-  if (steps > timeline.steps + MAX_STEPS_BEFORE_OPENING) afterOpen(() => runWork(extendTimeline(timeline, { steps })));
+  if (steps > timeline.steps + MAX_STEPS_BEFORE_OPENING) afterOpen(() => runJob(extendTimeline(timeline, { steps })));
   else timeline.extendTo({ steps });
   return place;
 };
@@ -73,4 +73,4 @@ export const writeOpeningNote: FieldWriter = ({ state: { notes, openNote, cursor
 };
 
 export const readOpeningNote: FieldReader = (place, { details }, { page }) =>
-  runWork(enterReader(place, { openingNote: details?.openingNote, isPhone: isPhone(page) }));
+  runJob(enterReader(place, { openingNote: details?.openingNote, isPhone: isPhone(page) }));

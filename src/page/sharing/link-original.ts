@@ -1,4 +1,4 @@
-import { type AsyncWork, type Work, withProgress } from '#base/work.ts';
+import { type AsyncJob, type Job, withProgress } from '#base/job.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '#scenario/checks/check-code.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
@@ -6,7 +6,7 @@ import type { RunLink } from '#scenario/links/link.ts';
 import { applyScenarioPatch, createScenarioPatch, type LinkOriginal } from '#scenario/links/link-screen.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { getTexts, type Language } from '#texts/index.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
@@ -17,13 +17,13 @@ import { hasOnlyOwnActions, toScenarioWithActions } from '../store/branches/scen
 import {
   findReceivedBranch,
   findReceivedOriginal,
+  getCurrentBranch,
   getCurrentRun,
-  getSnapshotBranch,
   listLineage,
 } from '../store/current-run.ts';
 import type { Disclosed } from '../store/link-types.ts';
 import { clampCursorToRun, STEPS_PER_BUDGET_CHECK } from '../store/playback/playhead.ts';
-import type { Branch, RunCursor, ScenarioOrigin, UndoSnapshot } from '../store/types.ts';
+import type { Branch, RunCursor, RunDocument, ScenarioOrigin } from '../store/types.ts';
 import type { FieldWriter } from './link-parts.ts';
 
 /**
@@ -51,11 +51,11 @@ function findSharedStep(state: Disclosed['state'], other: Branch): number {
 export const writeOriginal: FieldWriter = async ({ state, hasOriginal }, { rule }) => {
   // A comparison has both runs already, and the rule editor opens runs of its own.
   if (!hasOriginal || getBesideBranch(state) !== null || rule !== undefined) return {};
-  return { original: (await runWork(describeOriginal(state))) ?? undefined };
+  return { original: (await runJob(describeOriginal(state))) ?? undefined };
 };
 
 /** Returns null if the current run is neither a reply nor a what-if with a way back. */
-function* describeOriginal(state: Disclosed['state']): Work<LinkOriginal | null> {
+function* describeOriginal(state: Disclosed['state']): Job<LinkOriginal | null> {
   const original = findAnsweredBranch(state) ?? findReceivedOriginal(state) ?? getCurrentRun(state).original;
   const run = original && describeRun(state, original);
   if (original === null || run === null) return null;
@@ -82,13 +82,13 @@ function describeRun(state: Disclosed['state'], original: Branch): LinkOriginal[
   if (isOtherText && findReceivedBranch(state) === null) return null;
 
   return createScenarioPatch(
-    toScenarioWithActions(state.scenario, getSnapshotBranch(state).timeline),
+    toScenarioWithActions(state.scenario, getCurrentBranch(state).timeline),
     toScenarioWithActions(scenario, original.timeline),
   );
 }
 
 /** Simulates up to the cursor's step or time, whichever comes first, and yields its progress from 0 to 1. */
-function* computeFingerprint(timeline: Timeline, { step, atUs }: RunCursor): Work<string, number | undefined> {
+function* computeFingerprint(timeline: Timeline, { step, atUs }: RunCursor): Job<string, number | undefined> {
   while (timeline.extendTo({ steps: step, atUs, maxSteps: STEPS_PER_BUDGET_CHECK }) > 0) yield timeline.steps / step;
 
   return yield* withProgress(stateHashIncrementally(timeline.worldAt(Math.min(step, timeline.steps))), () => undefined);
@@ -107,7 +107,7 @@ export interface OriginalRun {
 export async function* loadOriginal(
   whatIf: Scenario,
   original: LinkOriginal,
-): AsyncWork<OriginalRun | 'damaged' | 'differs', number | undefined> {
+): AsyncJob<OriginalRun | 'damaged' | 'differs', number | undefined> {
   const { run, forkStep, cursor, fingerprint, writtenAs } = original;
   const isScene = 'scene' in run;
   const parsed = await (isScene
@@ -132,11 +132,11 @@ export async function* loadOriginal(
 
 /** Adds the link's own run to the fresh place of its original, and switches to it. */
 export function branchFromOriginal(
-  opened: UndoSnapshot,
+  opened: RunDocument,
   original: OriginalRun,
   { scenario, branch }: RunLink,
   language: Language,
-): UndoSnapshot {
+): RunDocument {
   const whatIf = {
     name: branch ?? getTexts(language).shell.branchName(2),
     timeline: Timeline.of(shareActions(scenarioToSpec(scenario), original.timeline.spec.actions)),
@@ -153,7 +153,7 @@ export function branchFromOriginal(
   const { cursor, writtenAs } = original;
   if (!hasOwnSettings) return withNewBranch({ ...opened, cursor }, whatIf, getStops(scenario));
 
-  const branches = [{ ...getSnapshotBranch(opened), writtenAs, setup: { scenario: original.scenario, source } }];
+  const branches = [{ ...getCurrentBranch(opened), writtenAs, setup: { scenario: original.scenario, source } }];
   const setup: Branch['setup'] = { scenario, source: source.kind === 'link' ? source : { kind: 'link' } };
   const next = { ...withNewBranch({ ...opened, cursor, branches }, { ...whatIf, setup }), ...setup };
 

@@ -3,7 +3,7 @@ import type { LinkMoment } from '#scenario/links/handwritten-link.ts';
 import type { LinkPosition } from '#scenario/links/scene-link.ts';
 import { findLastScriptedStep } from '#timeline/source-map.ts';
 import { toCursor } from '#timeline/stop-finder.ts';
-import { getSnapshotBranch } from '../store/current-run.ts';
+import { getCurrentBranch } from '../store/current-run.ts';
 import { MAX_SYNC_SEEK_STEPS, simulateUntilFound } from '../store/playback/look-ahead.ts';
 import { clampCursorToRun } from '../store/playback/playhead.ts';
 import { findSettledStop } from '../store/scene/scene-stops.ts';
@@ -14,7 +14,7 @@ export type LinkGoal = LinkPosition | LinkMoment;
 
 /** Simulates the run up to the goal, and returns the cursor there. Null if that is too far to wait for. */
 export function findNearbyCursor(state: AppState, goal: LinkGoal): RunCursor | null {
-  const { timeline } = getSnapshotBranch(state);
+  const { timeline } = getCurrentBranch(state);
   // A script opens whole in any case.
   if (state.scenario.script !== undefined) timeline.extendTo({ steps: findLastScriptedStep(timeline.spec) });
 

@@ -1,5 +1,5 @@
+import type { AsyncJob } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import type { AsyncWork } from '#base/work.ts';
 import { type PlaylistItem, withSelection } from '#scenario/library/playlist.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type { HandwrittenLink, LinkParamWarning } from '#scenario/links/handwritten-link.ts';
@@ -37,7 +37,7 @@ export interface LinkedRun {
 }
 
 /** Yields its progress from 0 to 1 wherever that is known. The error is a message for the user. */
-type Reading<Value> = AsyncWork<Result<Value, string>, number | undefined>;
+type Reading<Value> = AsyncJob<Result<Value, string>, number | undefined>;
 
 /** The result is null for a link that names only a feature's task. */
 export async function* readRun(
@@ -111,7 +111,7 @@ async function* readRunLink(link: RunLink, context: ReadContext): Reading<Linked
 async function* readOriginal(
   link: RunLink,
   { page, report, cause }: ReadContext,
-): AsyncWork<OriginalRun | null, number | undefined> {
+): AsyncJob<OriginalRun | null, number | undefined> {
   const { scenario, original } = link;
   if (original === undefined) return null;
 

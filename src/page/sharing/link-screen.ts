@@ -3,7 +3,7 @@ import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isAboutExistingHosts, type LinkScreen } from '#scenario/links/link-screen.ts';
 import { toCursor } from '#timeline/stop-finder.ts';
 import { getPaneChoice } from '../layout/layout.ts';
-import { getSnapshotBranch } from '../store/current-run.ts';
+import { getCurrentBranch } from '../store/current-run.ts';
 import { toPlaceUpdate } from '../store/place.ts';
 import { MAX_SYNC_SEEK_STEPS } from '../store/playback/look-ahead.ts';
 import type { AppState, Place } from '../store/types.ts';
@@ -67,7 +67,7 @@ export const readWhyNot: FieldReader = (place, { screen }, { page, report }) => 
 };
 
 function existsInRun(item: NonNullable<LinkScreen['selection' | 'whyNot']>, place: Place): boolean {
-  const { timeline } = getSnapshotBranch(place);
+  const { timeline } = getCurrentBranch(place);
   if (item.kind !== 'event') return isAboutExistingHosts(item, timeline.worldAt(place.cursor.step).hosts);
 
   timeline.extendTo({ steps: item.step, maxSteps: MAX_SYNC_SEEK_STEPS });
@@ -95,7 +95,7 @@ function hasSelectedMessageInFlight(place: Place): boolean {
   const { selection, cursor } = place;
   if (selection?.kind !== 'message') return false;
 
-  const world = getSnapshotBranch(place).timeline.worldAt(cursor.step);
+  const world = getCurrentBranch(place).timeline.worldAt(cursor.step);
   return messagesInFlight(world).some((envelope) => isSameMessage(envelope, selection.ref));
 }
 

@@ -1,4 +1,4 @@
-import { delay } from '#scheduler/run-work.ts';
+import { delay } from '#scheduler/run-job.ts';
 import { withProgressBar } from '../store/resource-loading.ts';
 
 /** The service worker of this tab's version: the one that served the page or, on a first visit, the one that it installed. */

@@ -6,14 +6,14 @@ import { decodeFileText } from '#scenario/json/json-text.ts';
 import { isPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { parseScenarioFile } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { summarizeUnusedInput } from '#texts/describe/problems.ts';
 import { getTexts } from '#texts/index.ts';
 import { findLastScriptedStep } from '#timeline/source-map.ts';
 import { findRangeProblem } from '../scene/item-stops.ts';
 import { openLecture } from '../scene/playlist.ts';
 import { scriptReaderPort } from '../script/reader-port.ts';
-import { getCurrentRun, getSnapshotBranch } from '../store/current-run.ts';
+import { getCurrentBranch, getCurrentRun } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { createToolPlace } from '../store/new-place.ts';
@@ -78,7 +78,7 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   const ofCode = listCodeWarnings(scenario);
   const warnings = [...read.value.warnings, ...ofCode.warnings, ...ofCode.notes, ...read.value.notes];
 
-  const problem = await runWork(findInvalidQuestion(scenario, language));
+  const problem = await runJob(findInvalidQuestion(scenario, language));
   if (problem !== null) return { kind: 'problem', message: problem };
   if (!navigation.open(withScriptInSight(createToolPlace(appStore.getState(), 'scene', { scenario, source }))))
     return SUPERSEDED;
@@ -98,7 +98,7 @@ function withScriptInSight(place: Place): Place {
   const { script } = place.scenario;
   if (script === undefined || getCurrentRun(place).base !== 'script' || place.view.mode === 'embed') return place;
 
-  const { timeline } = getSnapshotBranch(place);
+  const { timeline } = getCurrentBranch(place);
   const step = findLastScriptedStep(timeline.spec);
   timeline.extendTo({ steps: step });
   return { ...place, scriptDraft: script.text, cursor: clampCursorToRun(timeline, { step, atUs: 0 }) };

@@ -1,12 +1,12 @@
+import { mapProgress } from '#base/job.ts';
 import { US_PER_MS } from '#base/time.ts';
-import { mapProgress } from '#base/work.ts';
 import { createLinkProblem } from '#scenario/links/mangled-link.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { matchLanguageTag } from '#texts/index.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { seekToStop } from '../scene/presenting.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
-import { applyPlace, appStore, capturePlace, openPlace, waitForSeekToFinish } from '../store/store.ts';
+import { appStore, capturePlace, changePlace, waitForSeekToFinish } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { applyLinkSettings, refreshViews } from '../store/view/page-actions.ts';
 import type { LinkGoal } from './link-position.ts';
@@ -49,12 +49,12 @@ async function finishAfterSeek(
 ): Promise<LinkReading | null> {
   await seekToLinkGoal(goal);
   const { editId } = appStore.getState();
-  const reading = await runWork(finish(capturePlace()));
+  const reading = await runJob(finish(capturePlace()));
   if (navigation.isSuperseded()) return null;
 
   // Undo brings back what the user has changed in the meantime.
-  if (appStore.getState().editId === editId) applyPlace(reading.place);
-  else openPlace(reading.place);
+  if (appStore.getState().editId === editId) changePlace({ place: reading.place, history: 'skip' });
+  else changePlace({ place: reading.place, history: 'push' });
   return reading;
 }
 

@@ -1,5 +1,5 @@
+import { type AsyncJob, type Job, withProgress } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import { type AsyncWork, type Work, withProgress } from '#base/work.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import { findUnusedLinkInput, withoutSecrets } from '#scenario/checks/unused-input.ts';
 import { getMismatchCause, type PageLink, parseLinkIncrementally } from '#scenario/links/link.ts';
@@ -9,7 +9,7 @@ import { summarizeUnusedInput } from '#texts/describe/problems.ts';
 import { getTexts, matchLanguageTag } from '#texts/index.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { getSnapshotBranch } from '../store/current-run.ts';
+import { getCurrentBranch } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import { toPlace } from '../store/place.ts';
 import { MAX_SYNC_SEEK_STEPS } from '../store/playback/look-ahead.ts';
@@ -41,7 +41,7 @@ export interface LinkReading {
    */
   readonly deferred?: {
     readonly goal: LinkGoal;
-    readonly finish: (reached: Place) => AsyncWork<LinkReading, undefined>;
+    readonly finish: (reached: Place) => AsyncJob<LinkReading, undefined>;
   };
 }
 
@@ -59,7 +59,7 @@ export function toUnreadable(problem: LinkProblem): Result<never, UnreadableLink
 export async function* readLink(
   hash: string,
   before: AppState,
-): AsyncWork<Result<LinkReading, UnreadableLink>, number | undefined> {
+): AsyncJob<Result<LinkReading, UnreadableLink>, number | undefined> {
   const parsed = yield* parseLinkIncrementally(hash, deflateCompression);
   if (!parsed.ok) return toUnreadable(parsed.error);
   // Parsing, simulating and hashing are each slow for a large scenario.
@@ -88,8 +88,8 @@ export async function* readLink(
   const toReading = (place: Place): LinkReading => ({ place, settings, plays: run?.plays === true, ...findings });
   if (run === null) return ok(toReading(await offerToFeatures(start, context)));
 
-  async function* finish(reached: Place, { place, expected }: LinkedRun): AsyncWork<LinkReading, undefined> {
-    if (expected !== undefined && (yield* differs(getSnapshotBranch(place).timeline, expected)))
+  async function* finish(reached: Place, { place, expected }: LinkedRun): AsyncJob<LinkReading, undefined> {
+    if (expected !== undefined && (yield* differs(getCurrentBranch(place).timeline, expected)))
       context.report({ kind: 'differs', step: expected.step, cause: context.cause });
 
     const whole = yield* readParts(reached, getIntactParts(link, context), context);
@@ -142,7 +142,7 @@ async function offerToFeatures(start: Place, context: ReadContext): Promise<Plac
 }
 
 /** Whether the state after a step is another than the sender's. */
-function* differs(timeline: Timeline, expected: NonNullable<LinkedRun['expected']>): Work<boolean, undefined> {
+function* differs(timeline: Timeline, expected: NonNullable<LinkedRun['expected']>): Job<boolean, undefined> {
   const { step, fingerprint } = expected;
   if (fingerprint === '') return false;
 

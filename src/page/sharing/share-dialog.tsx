@@ -6,7 +6,7 @@ import { scriptRuntimePort } from '../store/ports.ts';
 import type { AppState } from '../store/types.ts';
 import { useRoute } from '../store/view/route.ts';
 import { copyText } from './copy-text.ts';
-import { type Audience, hasSpeakerNotes } from './disclosure.ts';
+import { hasSpeakerNotes, type LinkPurpose } from './disclosure.ts';
 import { getChosenTitle, getTitleText, markDraftAsSent, withSentDraft } from './share-draft.ts';
 import './share-dialog.css';
 import {
@@ -162,8 +162,8 @@ function useSharedNoteCount(): number {
 async function canLinkCarrySpeakerNotes(): Promise<boolean> {
   if (!(await hasSpeakerNotes(appStore.getState()))) return false;
 
-  const whole = await buildShareUrl('', {}, { audience: 'speaker' });
-  return whole.url !== (await buildShareUrl('', {}, { audience: 'recipient' })).url;
+  const whole = await buildShareUrl('', {}, { purpose: 'speaker' });
+  return whole.url !== (await buildShareUrl('', {}, { purpose: 'recipient' })).url;
 }
 
 function useOffersSpeakerNotes(): boolean {
@@ -273,7 +273,7 @@ const LINKED_FIELDS = [...PLACE_FIELDS, 'resultLinks', 'playing', 'breakpoints',
 /** Returns the URL of the screen with the given view options, and with as much of the draft as the audience may see. */
 function useShareUrl(
   { mode, theme, language }: LinkViewOptions,
-  audience: Audience,
+  purpose: LinkPurpose,
   onProblem: ProblemHandler,
 ): ShareUrlState {
   const { failed } = useTexts().dialogs.share;
@@ -288,7 +288,7 @@ function useShareUrl(
     const build = (): void => {
       const state = appStore.getState();
       const sent = canWriteDraft(state) ? withSentDraft(state) : undefined;
-      const pending = buildShareUrl(getPageBaseUrl().url, view, { audience, sent });
+      const pending = buildShareUrl(getPageBaseUrl().url, view, { purpose, sent });
       latest = pending;
       setState(({ shareUrl }) => ({ shareUrl, pending }));
       void pending.then(
@@ -306,7 +306,7 @@ function useShareUrl(
       latest = null;
       unsubscribe();
     };
-  }, [mode, theme, language, audience, failed, onProblem]);
+  }, [mode, theme, language, purpose, failed, onProblem]);
   return state;
 }
 

@@ -6,7 +6,7 @@ import { isShownToOthers } from '../store/current-run.ts';
 import type { Disclosed } from '../store/link-types.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
-import { type Audience, disclose, discloseLecture } from './disclosure.ts';
+import { disclose, discloseLecture, type LinkPurpose } from './disclosure.ts';
 import { formatRouteLink } from './route-link.ts';
 import { writeLectureLink, writeLink } from './write-link.ts';
 
@@ -20,14 +20,14 @@ function getDefaultLinkView(state: AppState): LinkViewOptions {
 
 interface LinkOptions {
   /** By default, a frame or a presentation is for students, and any other link for a recipient. */
-  readonly audience?: Audience;
+  readonly purpose?: LinkPurpose;
   /** The notes and the title that the link is about to send, in place of the run's own. */
   readonly sent?: Pick<AppState, 'notes' | 'sharedMoment'> | undefined;
 }
 
-function discloseMoment(view: LinkViewOptions, { audience, sent }: LinkOptions): Promise<Disclosed> {
+function discloseMoment(view: LinkViewOptions, { purpose, sent }: LinkOptions): Promise<Disclosed> {
   const state = { ...appStore.getState(), cursor: appStore.playhead.position(), ...sent };
-  return disclose(state, audience ?? (isShownToOthers({ view }) ? 'students' : 'recipient'));
+  return disclose(state, purpose ?? (isShownToOthers({ view }) ? 'students' : 'recipient'));
 }
 
 /** Builds the URL hash that opens the current moment with the given view options. */
@@ -38,10 +38,10 @@ export async function buildLinkHash(view: LinkViewOptions = getDefaultLinkView(a
 /** Returns the URL hash that opens a lecture at its first item. With own scenes, it may be too long for a mail. */
 export async function buildLectureHash(
   lecture: Lecture,
-  audience: Audience,
+  purpose: LinkPurpose,
   view: LinkViewOptions = {},
 ): Promise<string> {
-  return writeLectureLink(await discloseLecture(lecture, audience), view);
+  return writeLectureLink(await discloseLecture(lecture, purpose), view);
 }
 
 export interface ShareUrl {

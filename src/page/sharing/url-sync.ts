@@ -12,7 +12,7 @@ import { PLACE_FIELDS } from '../store/place.ts';
 import { BEFORE_RELOAD_EVENT, loadWithRetry, retryFailedLoads } from '../store/resource-loading.ts';
 import { isSceneEdited } from '../store/scene/edited-scene.ts';
 import { sessionValue } from '../store/session-value.ts';
-import { appStore, capturePlace, currentTimeline, isEmbedded, isRunLong, openPlace } from '../store/store.ts';
+import { appStore, capturePlace, changePlace, currentTimeline, isEmbedded, isRunLong } from '../store/store.ts';
 import { loadPlaceDependencies, restorePlace, restorePlaceInRun } from '../store/stored-place.ts';
 import type { AppState } from '../store/types.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
@@ -40,7 +40,12 @@ const REFUSED_WRITE_RETRY = { delayMs: 2000, maxAttempts: 16 };
 const MAX_ADDRESS_LENGTH = 65_536;
 
 /** A change of one of these may change the entry, or allow a write that had to wait. */
-const WATCHED_FIELDS = [...listFields(['work', 'view', 'tab', 'address']), 'editId', 'playing', 'progress'] as const;
+const WATCHED_FIELDS = [
+  ...listFields(['document', 'view', 'tab', 'address']),
+  'editId',
+  'playing',
+  'progress',
+] as const;
 
 /** A link or history entry that is being opened. */
 interface PendingNavigation {
@@ -216,7 +221,8 @@ function keepRun(route: RouteLocation | null, state: HistoryEntry | null): boole
   const stored = (route ?? routeBefore) === null ? undefined : state?.place;
   const place = stored === undefined ? null : restorePlaceInRun(stored, open);
 
-  if (place !== null && !isDeepEqual(place, open)) openPlace(place, { route, editId });
+  if (place !== null && !isDeepEqual(place, open))
+    changePlace({ place, history: 'push', overrides: { route, editId } });
   else followUrlRoute(route);
   return state === null ? route !== null && parseResultLink(location.hash) === null : place !== null;
 }
@@ -364,7 +370,7 @@ async function openEntry(
   }
 
   await applyLinkLanguage(state?.language);
-  if (!navigation.isSuperseded()) openPlace(place);
+  if (!navigation.isSuperseded()) changePlace({ place, history: 'push' });
 }
 
 /** Returns the hash to open. A page's result replaces the page in the history, so that Back does not lead to it again. */

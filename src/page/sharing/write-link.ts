@@ -21,12 +21,12 @@ import {
 } from '#scenario/links/link.ts';
 import { formatSceneLink, type LinkViewOptions, type SceneLink } from '#scenario/links/scene-link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { getActivePlaylist, getOriginalPosition, getPlaylistPosition } from '../scene/playlist.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { getComparedBranches } from '../store/branches/comparison.ts';
 import { hasOnlyOwnActions, toScenarioWithActions } from '../store/branches/scenario-actions.ts';
-import { findOriginalSceneBranch, getCurrentRun, getSnapshotBranch } from '../store/current-run.ts';
+import { findOriginalSceneBranch, getCurrentBranch, getCurrentRun } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
 import type { Disclosed } from '../store/link-types.ts';
 import { withoutPlaylist } from '../store/place.ts';
@@ -53,11 +53,11 @@ export function writeLink(requested: LinkViewOptions, content: Disclosed): Promi
 export async function buildScenarioLinkHash(view: LinkViewOptions, content: Disclosed): Promise<string> {
   const { state } = content;
   const { cursor } = state;
-  const { recorded } = getSnapshotBranch(state).timeline.spec;
+  const { recorded } = getCurrentBranch(state).timeline.spec;
   if (recorded !== undefined) return recorded.hashAt((findOriginalSceneBranch(state)?.cursor ?? cursor).step);
 
   // Of two runs side by side, the link's own is the first.
-  const [branch = getSnapshotBranch(state)] = getComparedBranches(state) ?? [];
+  const [branch = getCurrentBranch(state)] = getComparedBranches(state) ?? [];
   const isCurrent = branch.id === state.branchId;
   const position = isCurrent ? cursor : (await loadComparisonLinks()).getCursorIn(state, branch, cursor);
   const parts = await writeParts(content, view);
@@ -96,7 +96,7 @@ async function buildBranchHash(
   const { id, timeline, name, parent, setup } = branch;
   const own = getBranchScenario(state, branch);
   const position = { step: cursor.step, offsetUs: Math.max(0, cursor.atUs - timeline.index.atUs(cursor.step)) };
-  const fingerprint = await runWork(stateHashIncrementally(timeline.worldAt(cursor.step)));
+  const fingerprint = await runJob(stateHashIncrementally(timeline.worldAt(cursor.step)));
   const { source } = id === state.branchId ? state : (setup ?? state);
   const isScene =
     ['scene', 'own', 'slide'].includes(source.kind) && parent === null && hasOnlyOwnActions(own, timeline);
@@ -107,7 +107,7 @@ async function buildBranchHash(
   if (short !== null) return short;
   const scenario = toScenarioWithActions(own, timeline);
   const link = { scenario, position, fingerprint, branch: parent === null ? null : name, view };
-  const hash = await runWork(encodeRunLinkIncrementally(link, deflateCompression));
+  const hash = await runJob(encodeRunLinkIncrementally(link, deflateCompression));
 
   const listed = getOriginalPosition(state, view);
   const keepsList = listed !== null && isArranged(listed.list) && view.mode !== 'embed';

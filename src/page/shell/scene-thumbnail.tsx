@@ -7,7 +7,7 @@ import type { SceneRef } from '#scenario/library/playlist.ts';
 import { loadPlaylistScene } from '#scenario/library/scene.ts';
 import { markBusy } from '#scheduler/busy.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { delay, runWork } from '#scheduler/run-work.ts';
+import { delay, runJob } from '#scheduler/run-job.ts';
 import type { Texts } from '#texts/texts.ts';
 import { useTexts } from '../store/texts.ts';
 
@@ -42,7 +42,7 @@ export default function SceneThumbnail({ scene }: { readonly scene: string | Sce
 
 async function buildThumbnailMarks(scene: string | SceneRef, texts: Texts): Promise<FigureMark[] | null> {
   const opened = await loadPlaylistScene(typeof scene === 'string' ? { id: scene, variant: null } : scene);
-  return opened.ok ? runWork(drawThumbnail(opened.value, texts)) : null;
+  return opened.ok ? runJob(drawThumbnail(opened.value, texts)) : null;
 }
 
 /** Sets the viewBox to the bounding box of the content. */

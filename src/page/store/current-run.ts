@@ -4,7 +4,7 @@ import { isSmallProtocol } from '#scenario/types.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { hasStopList } from './scene/stop-list.ts';
-import type { AppState, Branch, CodeExercise, ExampleRun, UndoSnapshot } from './types.ts';
+import type { AppState, Branch, CodeExercise, ExampleRun, RunDocument } from './types.ts';
 
 /** The one place that works out what kind of run is open, and what the user's input means in it. */
 
@@ -19,15 +19,15 @@ interface CurrentRun {
   readonly original: Branch | null;
 }
 
-export type RunState = Pick<UndoSnapshot, 'scenario' | 'source' | 'branches' | 'branchId'>;
+export type RunState = Pick<RunDocument, 'scenario' | 'source' | 'branches' | 'branchId'>;
 
-export function getSnapshotBranch({ branches, branchId }: Pick<UndoSnapshot, 'branches' | 'branchId'>): Branch {
+export function getCurrentBranch({ branches, branchId }: Pick<RunDocument, 'branches' | 'branchId'>): Branch {
   return branches.find(({ id }) => id === branchId) ?? at(branches, 0);
 }
 
 /** Returns the current branch, its parent and so on. The last one has no parent. */
 export function listLineage(state: RunState): readonly Branch[] {
-  const lineage = [getSnapshotBranch(state)];
+  const lineage = [getCurrentBranch(state)];
   // A branch is listed after its parent.
   for (const branch of state.branches.toReversed()) if (branch.id === lineage.at(-1)?.parent) lineage.push(branch);
   return lineage;
@@ -46,7 +46,7 @@ export function getCurrentRun(state: RunState): CurrentRun {
   // A scene that was made from a script has both, and its stops come first.
   if (hasStopList(scenario)) return plain('scene');
 
-  const { spec } = getSnapshotBranch(state).timeline;
+  const { spec } = getCurrentBranch(state).timeline;
   const ancestors = listLineage(state).slice(1);
   const root = ancestors.at(-1);
   if (spec.recorded !== undefined) return root === undefined ? plain('recording') : whatIf('recording', root);
@@ -74,7 +74,7 @@ export function getCurrentRun(state: RunState): CurrentRun {
 /** Returns the slide that is shown in place of the run, or null. A what-if that starts at a slide shows its run. */
 export function getOpenSlide(state: RunState): Slide | null {
   const { source } = state;
-  return source.kind === 'slide' && getSnapshotBranch(state).parent === null ? source.slide : null;
+  return source.kind === 'slide' && getCurrentBranch(state).parent === null ? source.slide : null;
 }
 
 /** Returns the scene or recording that the user has changed, or null. Its headline and its repairs say so. */
@@ -92,23 +92,23 @@ export function findReceivedOriginal(state: RunState): Branch | null {
 }
 
 /** Returns the run that a link has brought for discussion, which a reply answers. Null if there is none. */
-export function findReceivedBranch({ branches, notes, source }: RunState & Pick<UndoSnapshot, 'notes'>): Branch | null {
+export function findReceivedBranch({ branches, notes, source }: RunState & Pick<RunDocument, 'notes'>): Branch | null {
   const isDiscussed = hasReceivedNotes({ notes }) || (source.kind === 'custom' && source.isReply === true);
   return branches.find(({ isReceived }) => isReceived) ?? (isDiscussed ? at(branches, 0) : null);
 }
 
 /** Whether the run has come with notes. A change then starts a what-if, so that the reply can say what was changed. */
-export function isRunUnderDiscussion(state: UndoSnapshot): boolean {
-  const { parent, isReceived = false } = getSnapshotBranch(state);
+export function isRunUnderDiscussion(state: RunDocument): boolean {
+  const { parent, isReceived = false } = getCurrentBranch(state);
   return (parent === null || isReceived) && !isSceneDraft(state) && hasReceivedNotes(state);
 }
 
-export function hasReceivedNotes({ notes }: Pick<UndoSnapshot, 'notes'>): boolean {
+export function hasReceivedNotes({ notes }: Pick<RunDocument, 'notes'>): boolean {
   return notes.some(({ isOwn }) => isOwn !== true);
 }
 
 /** Whether the user has left the runs of a link for a what-if of their own. */
-export function isInOwnWhatIf({ branches, branchId }: Pick<UndoSnapshot, 'branches' | 'branchId'>): boolean {
+export function isInOwnWhatIf({ branches, branchId }: Pick<RunDocument, 'branches' | 'branchId'>): boolean {
   return branches.some(({ id, parent, isReceived }) => id === branchId && parent !== null && isReceived !== true);
 }
 

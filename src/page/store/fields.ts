@@ -1,6 +1,6 @@
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { Persisted } from './persisted.ts';
-import type { AppState, Place, UndoSnapshot } from './types.ts';
+import type { AppState, Place, RunDocument } from './types.ts';
 import { persistedPanes } from './view/pane-choice.ts';
 import { persistedPreferences } from './view/preferences.ts';
 
@@ -9,17 +9,17 @@ import { persistedPreferences } from './view/preferences.ts';
 /**
  * How long a value lasts.
  *
- * - `work` and `view` make up the place, and so last as long as the run. An edit changes the work, and undoing it leaves
- *   the view alone.
+ * - `document` and `view` make up the place, and so last as long as the run. An edit changes the document, and undoing
+ *   it leaves the view alone.
  * - `tab` stays when another place opens, and survives a reload.
  * - `address` is read from the URL.
  * - `browser` is shared by all tabs.
  * - `transient` ends with the page.
  */
-export type Scope = 'work' | 'view' | 'tab' | 'address' | 'browser' | 'transient';
+export type Scope = 'document' | 'view' | 'tab' | 'address' | 'browser' | 'transient';
 
-/** The widest circle that may see a value: the audience of a presentation, the recipient of a link, or only its owner. */
-type Viewer = 'audience' | 'recipient' | 'owner';
+/** The widest circle that may see a value: a presentation's projector, the recipient of a link, or only its owner. */
+type Viewer = 'projector' | 'recipient' | 'owner';
 
 interface Row<Value, S extends Scope, V extends Viewer = Viewer> {
   readonly scope: S;
@@ -33,8 +33,8 @@ interface BrowserRow<Value> {
   readonly persisted: Persisted<Value>;
 }
 
-type RowFor<Name, Value> = Name extends keyof UndoSnapshot
-  ? Row<Value, 'work'>
+type RowFor<Name, Value> = Name extends keyof RunDocument
+  ? Row<Value, 'document'>
   : Name extends keyof Place
     ? Row<Value, 'view'>
     : Row<Value, 'tab' | 'address' | 'transient'> | BrowserRow<Value>;
@@ -49,25 +49,25 @@ function row<S extends Scope, V extends Viewer, const Value>(scope: S, seenBy: V
 }
 
 export const FIELDS = {
-  scenario: row('work', 'audience', defaultScenario),
-  source: row('work', 'audience', { kind: 'first' }),
+  scenario: row('document', 'projector', defaultScenario),
+  source: row('document', 'projector', { kind: 'first' }),
   // A timeline grows in place, so each run makes its own first branch.
-  branches: row('work', 'audience', []),
-  branchId: row('work', 'audience', 1),
-  besideId: row('work', 'audience', null),
-  cursor: row('work', 'audience', { step: 0, atUs: 0 }),
-  scriptDraft: row('work', 'audience', null),
-  chosenLine: row('work', 'audience', null),
-  guesses: row('work', 'audience', {}),
-  firstGuesses: row('work', 'audience', {}),
-  dismissedStop: row('work', 'audience', null),
-  notes: row('work', 'recipient', []),
-  sharedMoment: row('work', 'recipient', null),
+  branches: row('document', 'projector', []),
+  branchId: row('document', 'projector', 1),
+  besideId: row('document', 'projector', null),
+  cursor: row('document', 'projector', { step: 0, atUs: 0 }),
+  scriptDraft: row('document', 'projector', null),
+  chosenLine: row('document', 'projector', null),
+  guesses: row('document', 'projector', {}),
+  firstGuesses: row('document', 'projector', {}),
+  dismissedStop: row('document', 'projector', null),
+  notes: row('document', 'recipient', []),
+  sharedMoment: row('document', 'recipient', null),
 
-  runId: row('view', 'audience', 0),
-  wayBack: row('view', 'audience', null),
-  view: row('view', 'audience', {}),
-  isAtClosingScreen: row('view', 'audience', false),
+  runId: row('view', 'projector', 0),
+  wayBack: row('view', 'projector', null),
+  view: row('view', 'projector', {}),
+  isAtClosingScreen: row('view', 'projector', false),
   selection: row('view', 'recipient', null),
   whyNot: row('view', 'recipient', null),
   panes: row('view', 'recipient', null),
@@ -103,13 +103,13 @@ export const FIELDS = {
   preferences: { scope: 'browser', seenBy: 'owner', persisted: persistedPreferences },
   savedPanes: { scope: 'browser', seenBy: 'owner', persisted: persistedPanes },
 
-  playing: row('transient', 'audience', false),
-  speed: row('transient', 'audience', null),
-  hasStepped: row('transient', 'audience', false),
-  isReplaying: row('transient', 'audience', false),
-  playUntil: row('transient', 'audience', null),
-  glide: row('transient', 'audience', null),
-  overlay: row('transient', 'audience', {
+  playing: row('transient', 'projector', false),
+  speed: row('transient', 'projector', null),
+  hasStepped: row('transient', 'projector', false),
+  isReplaying: row('transient', 'projector', false),
+  playUntil: row('transient', 'projector', null),
+  glide: row('transient', 'projector', null),
+  overlay: row('transient', 'projector', {
     blank: false,
     frozen: false,
     hand: 'none',
@@ -151,7 +151,7 @@ export const FIELDS = {
 
   // The fields of features. Each declares its type by augmenting `PlaceView` or `ViewState`.
   sceneEditor: row('view', 'owner', undefined),
-  ruleEditor: row('view', 'audience', undefined),
+  ruleEditor: row('view', 'projector', undefined),
   searchRequest: row('view', 'owner', undefined),
   scriptSearch: row('transient', 'owner', undefined),
   foundEvent: row('transient', 'owner', undefined),

@@ -17,7 +17,7 @@ export const WITHHELD_FIELDS = [
 ] as const satisfies readonly (keyof Place)[];
 
 export type DisclosedField = Exclude<
-  FieldName<'work' | 'view', 'audience' | 'recipient'>,
+  FieldName<'document' | 'view', 'projector' | 'recipient'>,
   (typeof WITHHELD_FIELDS)[number]
 >;
 

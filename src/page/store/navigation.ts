@@ -1,5 +1,5 @@
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { appStore, openNewPlace } from './store.ts';
+import { appStore, changePlace } from './store.ts';
 import type { AppState, Place } from './types.ts';
 
 /** A request to open a link, scene or file that has to wait for downloads. Of several, the latest one wins. */
@@ -21,7 +21,7 @@ export function beginNavigation(): Navigation {
   const open: Navigation['open'] = (place, overrides) => {
     if (isSuperseded()) return false;
     runId = place.runId;
-    openNewPlace(place, overrides);
+    changePlace({ place, isNew: true, history: 'push', overrides });
     return true;
   };
   return { isSuperseded, open };

@@ -4,9 +4,9 @@ import { getTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getInheritedFields, type Tool } from './inheritance.ts';
-import { EMPTY_PLACE, pickWork } from './place.ts';
+import { EMPTY_PLACE, pickDocument } from './place.ts';
 import { runAnalysis } from './run-analysis.ts';
-import type { AppState, Branch, Place, ScenarioOrigin, UndoSnapshot } from './types.ts';
+import type { AppState, Branch, Place, RunDocument, ScenarioOrigin } from './types.ts';
 
 /** A run that a tool brings. */
 export interface ToolRun {
@@ -22,20 +22,20 @@ export function createTimeline(scenario: Scenario): Timeline {
   return Timeline.of(scenario.rules === undefined ? buildSpec(scenario) : runAnalysis.get().scenarioToSpec(scenario));
 }
 
-export function createInitialSnapshot(
+export function createInitialDocument(
   scenario: Scenario,
   source: ScenarioOrigin,
   { mainBranch }: Texts['shell'],
   timeline = createTimeline(scenario),
-): UndoSnapshot {
+): RunDocument {
   const { branchId, cursor } = EMPTY_PLACE;
   const branch: Branch = { id: branchId, name: mainBranch, timeline, parent: null, forkStep: 0, cursor };
-  return { ...pickWork(EMPTY_PLACE), scenario, source, branches: [branch] };
+  return { ...pickDocument(EMPTY_PLACE), scenario, source, branches: [branch] };
 }
 
 /** Returns a fresh place at the start of a run. */
 export function createPlace({ scenario, source, timeline, fields }: ToolRun, language: AppState['language']): Place {
-  const snapshot = createInitialSnapshot(scenario, source, getTexts(language).shell, timeline);
+  const snapshot = createInitialDocument(scenario, source, getTexts(language).shell, timeline);
   return { ...EMPTY_PLACE, ...snapshot, runId: Math.random(), ...fields };
 }
 

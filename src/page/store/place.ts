@@ -1,19 +1,19 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { omit } from '#base/omit.ts';
 import { listFields, pickFields, readInitialFields } from './fields.ts';
-import type { AppState, DebugQueries, Place, RunCursor, UndoSnapshot } from './types.ts';
+import type { AppState, DebugQueries, Place, RunCursor, RunDocument } from './types.ts';
 import { PLAIN_PICTURE } from './view/pane-choice.ts';
 
 /** A place is where the user is, as one value. These functions derive from the table of fields, and change nothing. */
 
-export const PLACE_FIELDS = listFields(['work', 'view']);
-const WORK_FIELDS = listFields(['work']);
+export const PLACE_FIELDS = listFields(['document', 'view']);
+const DOCUMENT_FIELDS = listFields(['document']);
 
 /** It has no branch yet. */
-export const EMPTY_PLACE: Place = readInitialFields('work', 'view');
+export const EMPTY_PLACE: Place = readInitialFields('document', 'view');
 
-export function pickWork(snapshot: UndoSnapshot): UndoSnapshot {
-  return pickFields(snapshot, WORK_FIELDS);
+export function pickDocument(snapshot: RunDocument): RunDocument {
+  return pickFields(snapshot, DOCUMENT_FIELDS);
 }
 
 /** Returns what the user has typed into *Share*, and not sent yet. */

@@ -30,17 +30,17 @@ import { findCodeRefusal } from './code-refusals.ts';
 import {
   findOriginalSceneBranch,
   findReceivedBranch,
+  getCurrentBranch,
   getCurrentRun,
   getRunRules,
-  getSnapshotBranch,
   isRunUnderDiscussion,
   isSceneDraft,
 } from './current-run.ts';
 import { type FieldName, getFieldStorage, readInitialFields } from './fields.ts';
 import { getInheritedFields } from './inheritance.ts';
-import { createInitialSnapshot, createPlace } from './new-place.ts';
+import { createInitialDocument, createPlace } from './new-place.ts';
 import { createPageStore, watchStore } from './page-store.ts';
-import { inCurrentMode, pickWork, toPlace, toPlaceUpdate, withoutSavedDebugger } from './place.ts';
+import { inCurrentMode, pickDocument, toPlace, toPlaceUpdate, withoutSavedDebugger } from './place.ts';
 import {
   EVENT_SEARCH_LIMIT,
   MAX_SYNC_SEEK_STEPS,
@@ -50,7 +50,7 @@ import {
 import { clampCursorToRun, Playhead } from './playback/playhead.ts';
 import { isSceneEdited, withEditedScene } from './scene/edited-scene.ts';
 import { getStopFinder } from './scene/scene-stops.ts';
-import type { AppActions, AppState, AppStore, Branch, Place, RunCursor, UndoSnapshot, UndoStep } from './types.ts';
+import type { AppActions, AppState, AppStore, Branch, Place, RunCursor, RunDocument, UndoStep } from './types.ts';
 import { isDebuggerShown } from './view/pane-choice.ts';
 import { getInitialLanguage } from './view/preferences.ts';
 import type { Selection } from './view/view-types.ts';
@@ -102,7 +102,7 @@ function shellTexts(): Texts['shell'] {
 }
 
 export function currentBranch(state: AppState): Branch {
-  return getSnapshotBranch(state);
+  return getCurrentBranch(state);
 }
 
 export function currentTimeline(state: AppState): Timeline {
@@ -141,7 +141,7 @@ export function isPresentationMode({ view }: AppState): boolean {
 }
 
 /** Returns whether this is the second window, which the speaker opened for the audience. */
-export function isAudienceWindow({ view }: AppState): boolean {
+export function isProjectorWindow({ view }: AppState): boolean {
   return view.panels?.includes('follow') === true;
 }
 
@@ -203,9 +203,9 @@ export function updateStoredField<F extends FieldName<'browser'>>(
 }
 
 function createInitialState(): AppState {
-  const state = readInitialFields('work', 'view', 'tab', 'address', 'browser', 'transient');
+  const state = readInitialFields('document', 'view', 'tab', 'address', 'browser', 'transient');
   const initialLanguage = getInitialLanguage(state.preferences);
-  const snapshot = createInitialSnapshot(state.scenario, state.source, getTexts(initialLanguage.language).shell);
+  const snapshot = createInitialDocument(state.scenario, state.source, getTexts(initialLanguage.language).shell);
   return { ...state, ...snapshot, ...initialLanguage, ...getFirstVisitFields(state) };
 }
 
@@ -346,9 +346,9 @@ export function capturePlace(): Place {
   return toPlace(appStore.getState(), appStore.playhead.position());
 }
 
-function takeSnapshot(): UndoSnapshot {
+function captureDocument(): RunDocument {
   appStore.playhead.settle();
-  return pickWork(capturePlace());
+  return pickDocument(capturePlace());
 }
 
 /** Resolves when the current long-running seek has finished or been cancelled. */
@@ -366,16 +366,16 @@ export function waitForSeekToFinish(): Promise<void> {
   });
 }
 
-/** Makes a snapshot the current work, in one update together with `overrides`. It adds no undo step. */
-function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
+/** Shows a document, in one update together with `overrides`. */
+function showDocument(next: RunDocument, overrides: Partial<AppState>): void {
   appStore.playhead.settle();
-  const run = getSnapshotBranch(next).timeline;
+  const run = getCurrentBranch(next).timeline;
   const { selection = null, whyNot = null } = overrides;
   const neededSteps = Math.max(next.cursor.step, selection?.kind === 'event' ? selection.step : 0);
 
   // A stored run has not been simulated yet, and the cursor and the selection must stay within the simulated steps.
   if (neededSteps > run.steps + MAX_SYNC_SEEK_STEPS) {
-    restore({ ...next, cursor: cursorAt(run, run.steps) }, { ...overrides, selection: null, whyNot: null });
+    showDocument({ ...next, cursor: cursorAt(run, run.steps) }, { ...overrides, selection: null, whyNot: null });
     appStore.playhead.playTo({ ...next.cursor, step: neededSteps });
     const { editId } = appStore.getState();
     void waitForSeekToFinish().then(() => {
@@ -399,19 +399,12 @@ function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
     // A goal of playback is a step of one run, which another run may never reach.
     playUntil: run === currentTimeline(before) ? before.playUntil : null,
     ...overrides,
-    ...pickWork(next),
+    ...pickDocument(next),
     branches: withDistinctNames(next.branches),
   };
   const after = { ...before, ...changes };
   appStore.setState({ ...changes, ...releaseHiddenRuns(after, before), speed: getSpeedAfterChange(after, before) });
   appStore.playhead.refresh();
-}
-
-/** Shows a whole place, paused. It adds no undo step. */
-export function applyPlace(place: Place, overrides: Partial<AppState> = {}): void {
-  const state = appStore.getState();
-  const speed = place.runId === state.runId ? state.speed : (getKeptSpeed() ?? place.scenario.view?.speed ?? null);
-  restore(place, { ...toPlaceUpdate(state, place), playing: false, speed, ...overrides });
 }
 
 /** Returns the update that makes the current place the one to which undo leads. */
@@ -424,30 +417,54 @@ function pushUndoStep(isEdit: boolean): Partial<AppState> {
   };
 }
 
-/** Like `applyPlace`, but undo returns to the place that the user has left. */
-export function openPlace(place: Place, overrides: Partial<AppState> = {}): void {
-  const { editId, isOpeningLink } = appStore.getState();
+/** What a change does to the undo history: it adds a step, continues the last one as a drag does, or leaves it alone. */
+type History = 'push' | 'amend' | 'skip';
+
+type PlaceChange = {
+  readonly history: History;
+  /** Further fields to set in the same update. */
+  readonly overrides?: Partial<AppState> | undefined;
+} & (
+  | { /** An edit, which leaves the view as it is. */ readonly document: RunDocument }
+  | {
+      /** A whole place, which opens paused. */
+      readonly place: Place;
+      /** Whether the user has not been in its run, whose scenario may then choose the speed. */
+      readonly isNew?: boolean;
+    }
+);
+
+/** The one way to change where the user is. */
+export function changePlace(change: PlaceChange): void {
+  const state = appStore.getState();
+  const { history, overrides = {} } = change;
+
+  if ('document' in change) {
+    // An edit that ends the first visit changes the whole screen, so undoing it restores the whole place.
+    const leavesFirstRun = overrides.firstVisit === false || change.document.source.kind !== 'first';
+    const isEdit = !(state.firstVisit && leavesFirstRun);
+    showDocument(change.document, { ...overrides, ...updateHistory(history, isEdit) });
+    return;
+  }
+
+  const { place, isNew = false } = change;
+  const speed = getOpeningSpeed(place, isNew);
+  const update = { ...toPlaceUpdate(state, place), playing: false, speed, ...overrides };
   // Until its first run has opened, the page holds a default one that nobody has seen.
-  const isStart = editId === 0 && (isOpeningLink || place.source.kind === 'first');
-  applyPlace(place, { ...overrides, isOpeningLink: false, ...(!isStart && pushUndoStep(false)) });
+  const isStart = state.editId === 0 && (state.isOpeningLink || place.source.kind === 'first');
+  if (history === 'push') update.isOpeningLink = false;
+  showDocument(place, { ...update, ...updateHistory(isStart ? 'skip' : history, false) });
 }
 
-/** Like `openPlace`, for a run that the user has not been in. Its scenario may choose the speed. */
-export function openNewPlace(place: Place, overrides: Partial<AppState> = {}): void {
-  openPlace(place, { speed: place.scenario.view?.speed ?? getKeptSpeed(), ...overrides });
+function updateHistory(history: History, isEdit: boolean): Partial<AppState> {
+  if (history === 'push') return pushUndoStep(isEdit);
+  return history === 'amend' ? { editId: appStore.getState().editId } : {};
 }
 
-/** Like `restore`, but adds an undo step. */
-function commit(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
-  // An edit that ends the first visit changes the whole screen, so undoing it restores the whole place.
-  const endsFirstVisit =
-    appStore.getState().firstVisit && (overrides.firstVisit === false || next.source.kind !== 'first');
-  restore(next, { ...overrides, ...pushUndoStep(!endsFirstVisit) });
-}
-
-/** Like `restore`, but continues the last `commit`, so that a whole drag is one undo step. */
-function amend(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
-  restore(next, { ...overrides, editId: appStore.getState().editId });
+function getOpeningSpeed({ runId, scenario }: Place, isNew: boolean): number | null {
+  if (isNew) return scenario.view?.speed ?? getKeptSpeed();
+  const state = appStore.getState();
+  return runId === state.runId ? state.speed : (getKeptSpeed() ?? scenario.view?.speed ?? null);
 }
 
 /** What a step has changed outside the place, such as a saved lecture. Undo and redo call it before they restore the place. */
@@ -466,28 +483,30 @@ function revertStep(from: 'undoStack' | 'redoStack', to: 'undoStack' | 'redoStac
 
   const stacks = { [from]: state[from].slice(0, -1), [to]: [...state[to], inverse] };
   // The other window of a presentation may have opened another run since the edit.
-  if (step.isEdit && step.place.runId === state.runId) restore(step.place, { ...PAUSE_AND_DESELECT, ...stacks });
-  else applyPlace(inCurrentMode(step.place, state), stacks);
+  if (step.isEdit && step.place.runId === state.runId)
+    changePlace({ document: step.place, history: 'skip', overrides: { ...PAUSE_AND_DESELECT, ...stacks } });
+  else changePlace({ place: inCurrentMode(step.place, state), history: 'skip', overrides: stacks });
 }
 
 /** Gives an edited run the texts and stops of the scene that the user is writing, if any. */
-export function keepEditedScene(next: UndoSnapshot): UndoSnapshot {
+export function keepEditedScene(next: RunDocument): RunDocument {
   return withEditedScene(appStore.getState(), next);
 }
 
 /** Shows another run at the cursor's time, and simulates it as far as the current one. */
 function showEditedRun(
   timeline: Timeline,
-  apply: typeof restore,
-  toSnapshot: (now: UndoSnapshot, cursor: RunCursor) => UndoSnapshot,
+  { history, overrides }: Pick<PlaceChange, 'history' | 'overrides'>,
+  toDocument: (now: RunDocument, cursor: RunCursor) => RunDocument,
 ): void {
-  const now = takeSnapshot();
+  const now = captureDocument();
   const { atUs } = now.cursor;
-  const endUs = Math.max(atUs, getSnapshotBranch(now).timeline.endUs);
+  const endUs = Math.max(atUs, getCurrentBranch(now).timeline.endUs);
   timeline.extendTo({ atUs: endUs, maxSteps: MAX_SYNC_SEEK_STEPS });
 
   const cursor = clampCursorToRun(timeline, { step: timeline.index.stepAt(atUs), atUs });
-  apply(keepEditedScene(toSnapshot(now, cursor)), PAUSE_AND_DESELECT);
+  const document = keepEditedScene(toDocument(now, cursor));
+  changePlace({ document, history, overrides: { ...PAUSE_AND_DESELECT, ...overrides } });
   if (timeline.nextAtUs <= atUs && !timeline.isFull) appStore.playhead.playTo({ step: Infinity, atUs }, 0, atUs);
 }
 
@@ -511,7 +530,7 @@ function applyAtCursor(
   { repeat, partOf }: Pick<ActionOptions, 'repeat' | 'partOf'> = {},
 ): void {
   if (actions.length === 0 || reportCodeRefusal(actions)) return;
-  const now = takeSnapshot();
+  const now = captureDocument();
   const state = appStore.getState();
   const { action } = getRunRules(state);
 
@@ -523,7 +542,8 @@ function applyAtCursor(
     mayJoin: (action === 'join' && !isRunUnderDiscussion(state)) || action === 'move',
   };
   const cursor = isSceneDraft(state) ? moveBehindTimedStop(state, now.cursor) : now.cursor;
-  commit(keepEditedScene(applyActionsAtCursor({ ...now, cursor }, actions, shellTexts().branchName, options)));
+  const edited = applyActionsAtCursor({ ...now, cursor }, actions, shellTexts().branchName, options);
+  changePlace({ document: keepEditedScene(edited), history: 'push' });
 }
 
 /** A stop at a time shows the crashes and cuts of that time. What the author does after recording it must come later. */
@@ -534,15 +554,14 @@ function moveBehindTimedStop(state: AppState, { step, atUs }: RunCursor): RunCur
 }
 
 /** An edit of notes, a title or a name, which leaves the moment and its headline as they are. */
-function editLabels(next: UndoSnapshot, amends: boolean): void {
-  const apply = amends ? amend : commit;
-  apply(next, { hasStepped: appStore.getState().hasStepped });
+function editLabels(document: RunDocument, history: History): void {
+  changePlace({ document, history, overrides: { hasStepped: appStore.getState().hasStepped } });
 }
 
 /** A run under discussion starts again as it was received, unless the user has changed its settings, text or code. */
-function toRestartedRun(now: UndoSnapshot): UndoSnapshot {
+function toRestartedRun(now: RunDocument): RunDocument {
   const { scenario, source, scriptDraft, notes } = now;
-  const fresh = { ...createInitialSnapshot(scenario, source, shellTexts()), scriptDraft, notes };
+  const fresh = { ...createInitialDocument(scenario, source, shellTexts()), scriptDraft, notes };
   const received = findReceivedBranch(now);
   if (received === null || !isDeepEqual(getBranchScenario(now, received), scenario))
     return keepConversation(now, fresh, shellTexts().branchName);
@@ -557,36 +576,42 @@ function editActions() {
     openScenario: (scenario, source, timeline, fields = getInheritedFields(appStore.getState(), 'scene')) => {
       const state = appStore.getState();
       const place = createPlace({ scenario, source, timeline, fields }, state.language);
-      openNewPlace(source.kind === 'first' ? { ...place, ...getFirstVisitFields(state) } : place);
+      const opened = source.kind === 'first' ? { ...place, ...getFirstVisitFields(state) } : place;
+      changePlace({ place: opened, isNew: true, history: 'push' });
     },
-    restartRun: () => commit(toRestartedRun(takeSnapshot()), PAUSE_AND_DESELECT),
+    restartRun: () =>
+      changePlace({ document: toRestartedRun(captureDocument()), history: 'push', overrides: PAUSE_AND_DESELECT }),
     reviseRun: (revise, amends, overrides) => {
-      const now = takeSnapshot();
+      const now = captureDocument();
       const before = amends ? appStore.getState().undoStack.at(-1)?.place : undefined;
-      const apply = before === undefined ? commit : amend;
-      apply(revise(before ?? now, now), { ...PAUSE_AND_DESELECT, ...overrides });
+      changePlace({
+        document: revise(before ?? now, now),
+        history: before === undefined ? 'push' : 'amend',
+        overrides: { ...PAUSE_AND_DESELECT, ...overrides },
+      });
     },
-    amendRun: (revise) => amend(revise(takeSnapshot()), PAUSE_AND_DESELECT),
-    editRemarks: (change) => editLabels({ ...takeSnapshot(), ...change }, false),
+    amendRun: (revise) =>
+      changePlace({ document: revise(captureDocument()), history: 'amend', overrides: PAUSE_AND_DESELECT }),
+    editRemarks: (change) => editLabels({ ...captureDocument(), ...change }, 'push'),
     applyActions: (...actions) => applyAtCursor(actions),
     repeat: (action, times) => applyAtCursor([action], { repeat: times }),
     applySteering: (partOf, actions) => applyAtCursor(actions, { partOf }),
     openBranch: (timeline, forkStep, name, stops) => {
       if (reportCodeRefusal(timeline.spec.actions.map(({ action }) => action))) return;
-      showEditedRun(timeline, commit, (now, cursor) => withNewBranch(now, { timeline, forkStep, name, cursor }, stops));
+      showEditedRun(timeline, { history: 'push' }, (now, cursor) =>
+        withNewBranch(now, { timeline, forkStep, name, cursor }, stops),
+      );
     },
     openVariantBranch: (variant, name) =>
-      showEditedRun(
-        variant.timeline,
-        (next, overrides) => commit(next, { ...overrides, firstVisit: false }),
-        (now, cursor) => withVariantBranch(now, variant, name, cursor),
+      showEditedRun(variant.timeline, { history: 'push', overrides: { firstVisit: false } }, (now, cursor) =>
+        withVariantBranch(now, variant, name, cursor),
       ),
     addBesideBranch: (variant, name) => {
-      const { branches, branchId } = withVariantBranch(takeSnapshot(), variant, name, { step: 0, atUs: 0 });
+      const { branches, branchId } = withVariantBranch(captureDocument(), variant, name, { step: 0, atUs: 0 });
       appStore.setState({ branches, besideId: branchId });
     },
     reviseBranch: (timeline, forkStep, name) =>
-      showEditedRun(timeline, amend, (now, cursor) => ({
+      showEditedRun(timeline, { history: 'amend' }, (now, cursor) => ({
         ...now,
         cursor,
         branches: now.branches.map((branch) =>
@@ -596,26 +621,24 @@ function editActions() {
     undo: () => revertStep('undoStack', 'redoStack'),
     redo: () => revertStep('redoStack', 'undoStack'),
     switchBranch: (id) => {
-      const next = withCurrentBranch(takeSnapshot(), id);
-      if (next !== null) restore(next, PAUSE_AND_DESELECT);
+      const next = withCurrentBranch(captureDocument(), id);
+      if (next !== null) changePlace({ document: next, history: 'skip', overrides: PAUSE_AND_DESELECT });
     },
     removeBranch: (id) => {
-      const now = takeSnapshot();
+      const now = captureDocument();
       if (id === now.branchId) return;
-      commit({
-        ...now,
-        branches: withoutBranch(now.branches, id),
-        besideId: id === now.besideId ? null : now.besideId,
-      });
+      const branches = withoutBranch(now.branches, id);
+      const besideId = id === now.besideId ? null : now.besideId;
+      changePlace({ document: { ...now, branches, besideId }, history: 'push' });
     },
     renameBranch: (id, typed, amends) => {
       if (typed.trim() === '') return;
 
-      const now = takeSnapshot();
+      const now = captureDocument();
       const others = now.branches.filter((branch) => branch.id !== id);
       const name = toDistinctName(typed.trim(), others);
       const branches = now.branches.map((branch) => (branch.id === id ? { ...branch, name } : branch));
-      editLabels({ ...now, branches }, amends);
+      editLabels({ ...now, branches }, amends ? 'amend' : 'push');
     },
   } satisfies Partial<AppActions>;
 }

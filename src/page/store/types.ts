@@ -32,7 +32,7 @@ export interface Branch {
   /** The scenario's stops at that time. Absent until the user has left it. */
   readonly stops?: readonly StopJson[];
   /** The branch's own settings and rules. Absent as long as all branches share one scenario. */
-  readonly setup?: Pick<UndoSnapshot, 'scenario' | 'source'>;
+  readonly setup?: Pick<RunDocument, 'scenario' | 'source'>;
   /** The actions of the parent that do not fit this branch's settings. */
   readonly leftOut?: readonly ClusterAction[];
   /** Whether it is a what-if, or a script's later version, that a link has brought together with its original. */
@@ -147,7 +147,7 @@ export interface DebugQueries {
 }
 
 /** Where the user is: their work, and what the page shows of it. Undo, the history and the ways back hold places. */
-export interface Place extends UndoSnapshot, PlaceView {
+export interface Place extends RunDocument, PlaceView {
   /** Drawn at random when a run opens. It lasts through edits, what-ifs and reloads. */
   readonly runId: number;
   /** The top of the stack of places to return to. Its place has the rest of the stack. */
@@ -224,7 +224,7 @@ interface SharedMoment {
 }
 
 /** The work in a place, which an edit changes. References suffice, because navigating never modifies a timeline. */
-export interface UndoSnapshot {
+export interface RunDocument {
   readonly scenario: Scenario;
   readonly source: ScenarioOrigin;
   readonly branches: readonly Branch[];
@@ -265,14 +265,14 @@ export interface AppActions {
   readonly restartRun: () => void;
   /** Changes scenario and branches as one undo step. With `amends`, it goes on with the latest step. */
   readonly reviseRun: (
-    revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoSnapshot,
+    revise: (before: RunDocument, now: RunDocument) => RunDocument,
     amends: boolean,
     overrides?: { readonly firstVisit: false },
   ) => void;
   /** Changes the run without an undo step or a history entry. */
-  readonly amendRun: (revise: (now: UndoSnapshot) => UndoSnapshot) => void;
+  readonly amendRun: (revise: (now: RunDocument) => RunDocument) => void;
   /** Changes the notes or the moment's title as one undo step. */
-  readonly editRemarks: (change: Partial<Pick<UndoSnapshot, 'notes' | 'sharedMoment'>>) => void;
+  readonly editRemarks: (change: Partial<Pick<RunDocument, 'notes' | 'sharedMoment'>>) => void;
   readonly play: () => void;
   readonly pause: () => void;
   readonly setSpeed: (speed: number | null) => void;

@@ -1,5 +1,5 @@
 import { inCurrentMode } from './place.ts';
-import { appStore, capturePlace, openPlace } from './store.ts';
+import { appStore, capturePlace, changePlace } from './store.ts';
 import type { WayBack } from './types.ts';
 
 /** The stack of places to return to. A tool that replaces the user's run for a while opens with a way back on top. */
@@ -17,5 +17,6 @@ export function setWayBack(wayBack: WayBack | null): void {
 /** Returns to the place on top of the stack, if it is there for this reason. */
 export function takeWayBack(reason: WayBack['reason']): void {
   const state = appStore.getState();
-  if (state.wayBack?.reason === reason) openPlace(inCurrentMode(state.wayBack.place, state));
+  if (state.wayBack?.reason === reason)
+    changePlace({ place: inCurrentMode(state.wayBack.place, state), history: 'push' });
 }

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { clamp } from '#base/clamp.ts';
+import type { Job } from '#base/job.ts';
 import { US_PER_MS, US_PER_SECOND } from '#base/time.ts';
-import type { Work } from '#base/work.ts';
 import { findLeaderPeriods, listPatternSpans, placeTermLabel } from '#picture/layout/term-band.ts';
 import { getTermCssVariables, getTermPatternFill } from '#picture/marks/term-pattern.ts';
 import { meaningProps } from '#picture/svg/drawing.tsx';
@@ -12,8 +12,8 @@ import { hasReachedStop, StopFinder } from '#timeline/stop-finder.ts';
 import type { TermChange, Timeline } from '#timeline/timeline.ts';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../commands/arrow-keys.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
+import { useJob } from '../hooks/use-job.ts';
 import { useElementSize } from '../hooks/use-size.ts';
-import { useWork } from '../hooks/use-work.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
 import { goToNote } from '../scene/note-navigation.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
@@ -76,7 +76,7 @@ export function useSceneProgress(): SceneProgress | null {
       return selectStops(original.stops, getStopSelection((original.setup ?? state).source));
     return hasStops(state) ? getRunStops(state) : undefined;
   });
-  const ahead = useWork(
+  const ahead = useJob(
     useMemo(() => (stops === undefined ? null : () => locateStops(timeline, stops)), [timeline, stops]),
   );
 
@@ -99,7 +99,7 @@ export function useSceneProgress(): SceneProgress | null {
  * Finds all of a scene's stops by simulating a copy of the run. Extending the original would let the panels show events
  * that the user has not reached yet.
  */
-function* locateStops(timeline: Timeline, stops: readonly StopJson[]): Work<Pick<SceneProgress, 'run' | 'stops'>> {
+function* locateStops(timeline: Timeline, stops: readonly StopJson[]): Job<Pick<SceneProgress, 'run' | 'stops'>> {
   const run = timeline.branchWithActionList(timeline.steps, timeline.spec.actions);
   const finder = new StopFinder(run, stops.map(triggerFromJson), () => true);
   yield* simulateUntilFound(run, () => finder.all()[stops.length - 1] ?? null);

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { findLapsedActions, type LapsedAction } from '#timeline/editing/lapsed-actions.ts';
-import { useWork } from '../hooks/use-work.ts';
+import { useJob } from '../hooks/use-job.ts';
 import { useAppState } from '../store/hooks.ts';
 import type { Branch } from '../store/types.ts';
 
@@ -18,5 +18,5 @@ export function useLapsedActions({ timeline, parent, forkStep }: Branch): readon
     () => (original === undefined || checked === 0 ? null : () => findLapsedActions(original, timeline, forkStep)),
     [original, timeline, forkStep, checked],
   );
-  return useWork(start, { renderSliceMs: 0 }) ?? NONE;
+  return useJob(start, { renderSliceMs: 0 }) ?? NONE;
 }

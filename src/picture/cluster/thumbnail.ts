@@ -2,8 +2,8 @@ import { findMajorities } from '#analysis/majorities/majorities.ts';
 import type { Majorities } from '#analysis/majorities/types.ts';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { simulateToLastStop } from '#analysis/questions/locate-stops.ts';
+import type { Job } from '#base/job.ts';
 import { US_PER_SECOND } from '#base/time.ts';
-import type { Work } from '#base/work.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
@@ -39,7 +39,7 @@ interface Moment {
 /** The run is simulated in batches, so that a long one does not block the page. */
 const SIMULATION_BATCH = { atUs: 60 * US_PER_SECOND, maxSteps: 50 };
 
-function* listMoments(scenario: Scenario, texts: Texts): Work<Moment[]> {
+function* listMoments(scenario: Scenario, texts: Texts): Job<Moment[]> {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const stops = getStops(scenario).filter(({ figure }) => figure === undefined);
   const toMoment = (step: number, atUs: number, stop?: StopJson): Moment => ({
@@ -86,7 +86,7 @@ function hasTwoLeadersApart({ input: { timeline, step } }: Moment): boolean {
   return leaders.length > 1 && world.links.some(({ cut }) => cut);
 }
 
-export function* drawThumbnail(scenario: Scenario, texts: Texts): Work<FigureMark[]> {
+export function* drawThumbnail(scenario: Scenario, texts: Texts): Job<FigureMark[]> {
   const moments = yield* listMoments(scenario, texts);
   const opening = moments.find(({ stop }) => stop?.question !== undefined) ?? moments[0];
   if (opening === undefined) return [];

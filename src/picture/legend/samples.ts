@@ -1,6 +1,6 @@
 import { AWAITED_SERVER_STYLE, CUT_LINE_STYLE, drawCutSign, PARTITION_LINE_STYLE } from '../cluster/connections.ts';
 import { drawServerDisc, drawTimerTrack, getTimerArcStyle, type ServerDiscStyle } from '../cluster/hosts.ts';
-import { drawSeat, type SeatState } from '../cluster/seat.ts';
+import { drawTallyMarker, type TallyMarkerState } from '../cluster/tally-marker.ts';
 import { drawTimerArrow, drawTimerTick } from '../cluster/timer-marks.ts';
 import { horizontalLine, verticalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
@@ -88,8 +88,8 @@ function cell(look: EntryLook, options: Partial<EntryCell> = {}): FigureMark[] {
   return [groupAt(CELL, drawEntryCell({ ...CELL, term: TERM, command: 'x=7', look, ...options }))];
 }
 
-function seat(state: SeatState, x = 0): FigureMark[] {
-  return [groupAt({ x, y: 0 }, drawSeat(state, TERM, 8))];
+function marker(state: TallyMarkerState, x = 0): FigureMark[] {
+  return [groupAt({ x, y: 0 }, drawTallyMarker(state, TERM, 8))];
 }
 
 function lane(look: Partial<LaneLook>): FigureMark[] {
@@ -111,7 +111,7 @@ const TIMER = groupAt(ORIGIN, [
 const CUT_ENDS = [horizontalLine(-23, -12, 0, CUT_LINE_STYLE), horizontalLine(23, 12, 0, CUT_LINE_STYLE)];
 const PAUSE = strokedPathMark('M-2.5 -4v8m5 -8v8');
 const TALLY = (['counted', 'counted', 'open'] as const).map((state, index) =>
-  groupAt({ x: 0, y: 10 * (index - 1) }, drawSeat(state, TERM, 4)),
+  groupAt({ x: 0, y: 10 * (index - 1) }, drawTallyMarker(state, TERM, 4)),
 );
 
 /** In the order of the legend. */
@@ -205,16 +205,16 @@ export const SAMPLES_BY_SECTION = {
     copiesTally: TALLY,
     confirmationsTally: TALLY,
     possibleTally: TALLY,
-    countedSeat: seat('counted'),
-    uncountedSeat: seat('uncounted'),
-    uncountedCopy: seat('uncounted'),
-    openSeat: seat('open'),
-    missingCopy: seat('open'),
-    refusedSeat: seat('refused'),
-    repeatedSeat: seat('repeated'),
-    unfoundedSeat: seat('unfounded'),
-    hiddenSeat: seat('hidden'),
-    connector: [horizontalLine(-7, 7, 0, { thickness: 1.4 }), ...seat('counted', -15), ...seat('refused', 15)],
+    countedMarker: marker('counted'),
+    uncountedMarker: marker('uncounted'),
+    uncountedCopy: marker('uncounted'),
+    openMarker: marker('open'),
+    missingCopy: marker('open'),
+    refusedMarker: marker('refused'),
+    repeatedMarker: marker('repeated'),
+    countedWithoutEvidenceMarker: marker('countedWithoutEvidence'),
+    hiddenMarker: marker('hidden'),
+    connector: [horizontalLine(-7, 7, 0, { thickness: 1.4 }), ...marker('counted', -15), ...marker('refused', 15)],
     majority: box({ fill: 'lit', stroke: 'accent', thickness: 1.5 }),
   },
   subject: {
@@ -302,10 +302,10 @@ export const SAMPLES_BY_SECTION = {
     fileParts: [...box({ stroke: 'text' }), { kind: 'rect', ...CELL, width: CELL.width / 2, radius: 5, fill: 'text' }],
     promisesTally: TALLY,
     acceptancesTally: TALLY,
-    pendingPromise: seat('uncounted'),
-    outbidSeat: seat('refused'),
-    silentSeat: seat('open'),
-    reportedValue: [horizontalLine(-7, 7, 0, ACCENT_FRAME), ...seat('counted', -15), ...seat('counted', 15)],
+    pendingPromise: marker('uncounted'),
+    outbidMarker: marker('refused'),
+    silentMarker: marker('open'),
+    reportedValue: [horizontalLine(-7, 7, 0, ACCENT_FRAME), ...marker('counted', -15), ...marker('counted', 15)],
   },
   timeline: {
     termBand: [

@@ -7,7 +7,7 @@ import { FontSize } from '../layout/font-size.ts';
 import { interpolatePoint, type Point } from '../layout/point.ts';
 import { type FigureMark, groupAt, labelAt, strokedPathMark, withMeaning } from '../marks/mark.ts';
 import type { DiagramAccents, SpaceTimeDrawing } from '../space-time/diagram.ts';
-import type { MessageLine, SpaceTimeFrame } from '../space-time/layout.ts';
+import type { MessageLine, SpaceTimeGeometry } from '../space-time/layout.ts';
 import type { DiagramEventDot } from '../space-time/stamps.ts';
 import { ACCENT_LINE, buildReasonTag } from './accents.ts';
 import { listPastEvents, listProcessEvents, type ProcessEvent } from './recent-events.ts';
@@ -17,7 +17,7 @@ import { listPastEvents, listProcessEvents, type ProcessEvent } from './recent-e
 export interface DiagramMoment
   extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'texts' | 'stamps' | 'hidden'>,
     Pick<SpaceTimeDrawing, 'slants' | 'stations'> {
-  readonly frame: SpaceTimeFrame;
+  readonly frame: SpaceTimeGeometry;
 }
 
 type PlacedEvent = ProcessEvent & DiagramEventDot;
@@ -55,7 +55,7 @@ function drawRing({ x, y }: Point): FigureMark {
   return { kind: 'circle', x, y, radius: RING_RADIUS, ...ACCENT_LINE };
 }
 
-function getScale({ left, right }: SpaceTimeFrame): number {
+function getScale({ left, right }: SpaceTimeGeometry): number {
   return Math.min(MAX_SCALE, Math.max(1, (right - left) / UNSCALED_WIDTH));
 }
 

@@ -4,7 +4,7 @@ import type { Address } from '#engine/simulation/types.ts';
 import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { layOutCluster } from '../cluster/cluster-layout.ts';
-import { drawSeat, drawSeatTrack } from '../cluster/seat.ts';
+import { drawMarkerTrack, drawTallyMarker } from '../cluster/tally-marker.ts';
 import { captionAt, type FigureInput, horizontalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { ORIGIN, type Size } from '../layout/point.ts';
@@ -15,7 +15,7 @@ import { buildReasonTag } from './accents.ts';
 import { describeMessagesInFlight } from './in-flight.ts';
 import { findPaxosMajorities, type PaxosMajorities, type PaxosTally, type SharedServer } from './paxos-attempts.ts';
 
-/** The main picture of Paxos: a row for each server, and a column of seats for each count, as beside Raft's logs. */
+/** The main picture of Paxos: a row for each server, and a column of markers for each count, as beside Raft's logs. */
 
 type TalliesInput = Pick<FigureInput, 'timeline' | 'step' | 'name' | 'texts' | 'hidden'>;
 
@@ -31,18 +31,18 @@ const MARGINS = { header: 76, footer: 112 };
  */
 const COMPACT_MARGINS = { header: 58, footer: 76 };
 const ROW_HEIGHT = { min: 38, max: 60 };
-const MAX_SEAT_RADIUS = 12;
+const MAX_MARKER_RADIUS = 12;
 const TRACK_PADDING = 5;
 const CONNECTOR_THICKNESS = 3;
 const MAX_HIGHLIGHT_WIDTH = 96;
 /** A pair and the acceptances that follow it, so that the columns keep their width as these appear. */
 const MIN_COLUMNS = 3;
 
-const SEAT_KINDS = {
-  counted: 'countedSeat',
+const MARKER_KINDS = {
+  counted: 'countedMarker',
   uncounted: 'pendingPromise',
-  refused: 'outbidSeat',
-  open: 'silentSeat',
+  refused: 'outbidMarker',
+  open: 'silentMarker',
 } as const;
 
 const CENTRED = { anchor: 'middle' } as const;
@@ -71,7 +71,7 @@ export function buildPaxosTallies(input: TalliesInput, size: Size): Figure {
 
   const rowHeight = clamp((size.height - top - footerHeight) / servers.length, ROW_HEIGHT.min, ROW_HEIGHT.max);
   const columnWidth = (width - NAME_WIDTH) / Math.max(MIN_COLUMNS, majorities.tallies.length);
-  const radius = Math.min(MAX_SEAT_RADIUS, rowHeight / 2 - TRACK_PADDING);
+  const radius = Math.min(MAX_MARKER_RADIUS, rowHeight / 2 - TRACK_PADDING);
   const bottom = top + servers.length * rowHeight;
   const context = { ...input, ...majorities, servers, rowHeight, columnWidth, radius, top, bottom };
 
@@ -106,7 +106,7 @@ export function buildPaxosTallies(input: TalliesInput, size: Size): Figure {
   };
 }
 
-function getSeatY(address: Address, { top, rowHeight }: Context): number {
+function getMarkerY(address: Address, { top, rowHeight }: Context): number {
   return top + (address - 0.5) * rowHeight;
 }
 
@@ -153,7 +153,7 @@ function drawRows(context: Context, size: Size): FigureMark[] {
     if (cutOff.includes(address)) status = texts.protocolTexts.majorities.cutOff;
     if (!up) status = texts.protocols.down;
 
-    const y = getSeatY(address, context);
+    const y = getMarkerY(address, context);
     const label = truncateWithEllipsis(name(address), MAX_NAME_LETTERS);
     return [
       horizontalLine(0, size.width, y + context.rowHeight / 2, { stroke: 'line' }),
@@ -169,14 +169,14 @@ function drawRows(context: Context, size: Size): FigureMark[] {
   });
 }
 
-function getSeatState({ attempt, phase }: PaxosTally, address: Address): keyof typeof SEAT_KINDS {
+function getMarkerState({ attempt, phase }: PaxosTally, address: Address): keyof typeof MARKER_KINDS {
   if (attempt.counted[phase].has(address)) return 'counted';
   if (phase === 'promises' && attempt.reports.has(address)) return 'uncounted';
   return attempt.refused[phase].has(address) ? 'refused' : 'open';
 }
 
 function isOutbid(tally: PaxosTally, { servers, majority }: Context): boolean {
-  return servers.filter((address) => getSeatState(tally, address) !== 'refused').length < majority;
+  return servers.filter((address) => getMarkerState(tally, address) !== 'refused').length < majority;
 }
 
 function describeResult(tally: PaxosTally, context: Context): string {
@@ -192,16 +192,16 @@ function drawTally(tally: PaxosTally, column: number, context: Context): FigureM
   const words = texts.protocolTexts.majorities;
   const x = getColumnX(column, context);
 
-  const seats = servers.map((address) => {
-    const state = getSeatState(tally, address);
-    const marks = drawSeat(state, attempt.number, radius);
+  const markers = servers.map((address) => {
+    const state = getMarkerState(tally, address);
+    const marks = drawTallyMarker(state, attempt.number, radius);
     if (state === 'refused' && !context.hidden.outcomes) {
       const comparison = `${attempt.number} < ${attempt.refused[phase].get(address)}`;
       marks.push(captionAt(0, LINE_HEIGHT, comparison, { ...STRONG, ink: 'accent-text', hasHalo: true }));
     }
-    return groupAt({ x, y: getSeatY(address, context) }, marks, {
-      className: `seat seat-${state}`,
-      meaning: { kind: SEAT_KINDS[state], server: address, value: texts.notes.attempt(attempt.number) },
+    return groupAt({ x, y: getMarkerY(address, context) }, marks, {
+      className: `marker seat-${state}`,
+      meaning: { kind: MARKER_KINDS[state], server: address, value: texts.notes.attempt(attempt.number) },
     });
   });
 
@@ -218,10 +218,10 @@ function drawTally(tally: PaxosTally, column: number, context: Context): FigureM
   ].filter((caption) => caption.text !== '');
 
   const { colon, saying } = texts.common.signs;
-  const spokenSeats = servers.map((address) => name(address) + colon + words.seats[getSeatState(tally, address)]);
-  const label = [...captions.map((caption) => caption.text), ...spokenSeats].join(saying);
-  const track = drawSeatTrack(x, getSeatY(1, context), getSeatY(servers.length, context), radius + TRACK_PADDING);
-  return groupAt(ORIGIN, [track, ...seats, ...captions], {
+  const spokenMarkers = servers.map((address) => name(address) + colon + words.markers[getMarkerState(tally, address)]);
+  const label = [...captions.map((caption) => caption.text), ...spokenMarkers].join(saying);
+  const track = drawMarkerTrack(x, getMarkerY(1, context), getMarkerY(servers.length, context), radius + TRACK_PADDING);
+  return groupAt(ORIGIN, [track, ...markers, ...captions], {
     className: 'paxos-tally',
     meaning: { kind: `${phase}Tally`, server: attempt.proposer },
     attributes: { role: 'img', 'aria-label': label },
@@ -233,7 +233,7 @@ function drawConnector({ address, reported, hasForgotten }: SharedServer, contex
   const { reports, nothing } = context.texts.protocolTexts.majorities;
   const from = getColumnX(0, context) + context.radius;
   const to = getColumnX(1, context) - context.radius;
-  const y = getSeatY(address, context);
+  const y = getMarkerY(address, context);
   const style = { ...STRONG, ink: hasForgotten ? 'violation' : 'accent-text' } as const;
 
   const marks = [

@@ -35,13 +35,13 @@ import {
   buildDensityBarsPath,
   buildDotsPath,
   clipMessageLine,
-  createSpaceTimeFrame,
+  createSpaceTimeGeometry,
   formatMessageLinePath,
   getLaneY,
   getTimeAtFraction,
   getTimeAxisTicks,
   type MessageLine,
-  type SpaceTimeFrame,
+  type SpaceTimeGeometry,
   TRACK_HEIGHT,
   timeToX,
   toMessageLine,
@@ -93,7 +93,7 @@ export interface DiagramAccents {
 }
 
 /** Cached per frame and message, because during playback the frame and most messages stay the same. */
-const getMessageLineCache = weakMemoize((frame: SpaceTimeFrame) =>
+const getMessageLineCache = weakMemoize((frame: SpaceTimeGeometry) =>
   weakMemoize((passage: MessageTransit) => toMessageLine(frame, passage)),
 );
 
@@ -102,7 +102,7 @@ const getMessageLineCache = weakMemoize((frame: SpaceTimeFrame) =>
  */
 export function drawSpaceTimeDiagram(
   source: DiagramSource,
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   stretch: VisibleStepRange,
   labelsRequests = false,
 ): SpaceTimeDrawing {
@@ -174,7 +174,7 @@ export function computeLaneStartX(names: readonly string[]): number {
   return Math.ceil(Math.max(...names.map((name) => estimateMaxTextWidth(name, FontSize.name)))) + 22;
 }
 
-export function drawLaneLabel(frame: SpaceTimeFrame, address: number, name: string): FigureMark {
+export function drawLaneLabel(frame: SpaceTimeGeometry, address: number, name: string): FigureMark {
   const size = frame.laneGap < TIGHT_LANE_GAP ? FontSize.caption : FontSize.name;
   return captionAt(frame.left - LANE_LABEL_GAP, getLaneY(frame, address), name, {
     size,
@@ -205,7 +205,7 @@ function findFigureEndUs(subject: FigureInput): number {
 /** Builds a standalone space-time figure of the time range that leads up to a moment. */
 export function buildSpaceTimeFigure(
   subject: FigureInput,
-  drawAccents?: (frame: SpaceTimeFrame, picture: SpaceTimeDrawing) => DiagramAccents,
+  drawAccents?: (frame: SpaceTimeGeometry, picture: SpaceTimeDrawing) => DiagramAccents,
 ): Figure {
   const { timeline, step, atUs, fromUs, name, texts, room = DEFAULT_WIDTH } = subject;
   const addresses = listLaneAddresses(subject);
@@ -217,7 +217,7 @@ export function buildSpaceTimeFigure(
   const tracks = addresses.map((address) => countWantedTracks(timeline.spec, address));
   const height = tracks.reduce((sum, count) => sum + LANE_HEIGHT + Math.max(0, count - 1) * TRACK_HEIGHT, 60);
   const size = { width: left + room, height };
-  const frame = { ...createSpaceTimeFrame(size, addresses, window, 0, undefined, tracks), left, scale };
+  const frame = { ...createSpaceTimeGeometry(size, addresses, window, 0, undefined, tracks), left, scale };
 
   const fromStep = timeline.index.stepAt(fromUs);
   const passages = step - fromStep > MAX_DRAWN_EVENTS ? null : listMessageTransits(timeline, fromStep, step);
@@ -250,7 +250,7 @@ export function buildSpaceTimeFigure(
 const BAR_WIDTH = 3;
 
 /** Draws a histogram of events above each lane, for ranges too dense to show individual events. */
-function drawDensityBars(frame: SpaceTimeFrame, { timeline, atUs }: DiagramSource): FigureMark[] {
+function drawDensityBars(frame: SpaceTimeGeometry, { timeline, atUs }: DiagramSource): FigureMark[] {
   const times = getHostEventTimes(timeline);
   const { addresses, left, right, window, scale } = frame;
   const bucketCount = Math.max(1, Math.floor((right - left) / BAR_WIDTH));
@@ -274,7 +274,7 @@ interface Tick {
 /** Lines that begin closer together than this many px share a tick. */
 const MIN_LINE_TICK_GAP = 36;
 
-function listTicks(frame: SpaceTimeFrame, texts: FigureInput['texts']): Tick[] {
+function listTicks(frame: SpaceTimeGeometry, texts: FigureInput['texts']): Tick[] {
   const { lineStarts } = frame.scale;
   if (lineStarts === undefined)
     return getTimeAxisTicks(frame).map((us, index) => ({
@@ -297,7 +297,7 @@ function listTicks(frame: SpaceTimeFrame, texts: FigureInput['texts']): Tick[] {
   });
 }
 
-function axisMarks(frame: SpaceTimeFrame, texts: FigureInput['texts']): FigureMark[] {
+function axisMarks(frame: SpaceTimeGeometry, texts: FigureInput['texts']): FigureMark[] {
   return listTicks(frame, texts).flatMap(({ x, label }) => {
     const middle = Math.min(x, frame.right - estimateMaxTextWidth(label, FontSize.caption) / 2);
     const tickLabel = captionAt(middle, frame.bottom + TICK_LABEL_OFFSET, label, {
@@ -393,7 +393,7 @@ function drawMessageLines(slants: readonly MessageLine[], source: DiagramSource)
  * Draws a dot for each commit, on the lane of the server that detected it. Uses one path, as there can be thousands.
  */
 function commitMarks(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   { fromStep, toStep }: VisibleStepRange,
   { timeline }: DiagramSource,
 ): FigureMark[] {
@@ -430,7 +430,7 @@ function getLineLabel(message: WireMessage, source: DiagramSource, labelsRequest
 
 /** Labels messages without overlapping other labels. A round is labelled only once. */
 function drawMessageLabels(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   slants: readonly MessageLine[],
   stations: readonly DiagramEventDot[],
   barLabels: readonly Box[],

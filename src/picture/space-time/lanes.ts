@@ -24,7 +24,7 @@ import {
   getTermLabelPositions,
   type LaneSegment,
   type MessageLine,
-  type SpaceTimeFrame,
+  type SpaceTimeGeometry,
   timeToX,
 } from './layout.ts';
 
@@ -55,7 +55,7 @@ type LaneTexts = Pick<Texts['spacetime'], 'cut' | 'down' | 'paused'>;
 
 /** Draws the lanes and the cuts between them. Their symbols are returned separately, to be drawn above the messages. */
 export function drawLanes(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   history: LaneHistory,
   text: LaneTexts,
 ): [lanes: FigureMark[], signs: FigureMark[]] {
@@ -114,14 +114,14 @@ function mergeIntoPaths(marks: readonly FigureMark[]): FigureMark[] {
   return [...paths.values(), ...marks.filter(({ kind }) => kind === 'text')];
 }
 
-function getCutY(frame: SpaceTimeFrame, one: number, other: number, barHeight: number): number {
+function getCutY(frame: SpaceTimeGeometry, one: number, other: number, barHeight: number): number {
   return (getLaneY(frame, one) + getLaneY(frame, other) - barHeight) / 2;
 }
 
 /** Truncates the line of a message that was lost to a cut. If the line crossed the cut, it would look delivered. */
 export function truncateLineAtCut(
   line: MessageLine,
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   { cutChanges, barHeight = 0 }: LaneHistory,
 ): MessageLine {
   const {
@@ -145,7 +145,7 @@ export function truncateLineAtCut(
 
 /** Draws a dotted line between adjacent lanes while the link between them is cut. */
 function cutMarks(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   { cutChanges, endUs, barHeight = 0 }: LaneHistory,
   text: LaneTexts,
 ): FigureMark[] {

@@ -22,7 +22,7 @@ export interface TimeWindow {
 }
 
 /** The geometry of a space-time diagram, in pixels, and the time range that it shows. */
-export interface SpaceTimeFrame {
+export interface SpaceTimeGeometry {
   /** In the units of the scale's axis. */
   readonly window: TimeWindow;
   readonly scale: TimeScale;
@@ -65,14 +65,14 @@ function sum(numbers: readonly number[]): number {
 }
 
 /** `wantedTracks` says for each lane how many tracks of requests it can use. They get what the height allows. */
-export function createSpaceTimeFrame(
+export function createSpaceTimeGeometry(
   size: Size,
   addresses: readonly number[],
   window: TimeWindow,
   claims = 0,
   top = 26,
   wantedTracks: readonly number[] = [],
-): SpaceTimeFrame {
+): SpaceTimeGeometry {
   const bottom = Math.max(top + 40, size.height - AXIS_HEIGHT);
   const maxGap = Math.max(MAX_LANE_GAP, addresses.length > 3 ? 0 : FEW_LANES_HEIGHT / addresses.length);
   const height = Math.max(MIN_LANES_HEIGHT, bottom - claims * CLAIM_ROW_HEIGHT - top - 6);
@@ -90,27 +90,27 @@ function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-export function timeToX({ window, scale, left, right }: SpaceTimeFrame, atUs: number): number {
+export function timeToX({ window, scale, left, right }: SpaceTimeGeometry, atUs: number): number {
   return roundToTenth(left + ((scale.toAxis(atUs) - window.fromUs) / window.spanUs) * (right - left));
 }
 
-export function xToTime(frame: SpaceTimeFrame, x: number): number {
+export function xToTime(frame: SpaceTimeGeometry, x: number): number {
   return Math.max(0, Math.round(getTimeAtFraction(frame, (x - frame.left) / (frame.right - frame.left))));
 }
 
 /** Returns the virtual time at a fraction of the window's width. */
-export function getTimeAtFraction({ window, scale }: SpaceTimeFrame, fraction: number): number {
+export function getTimeAtFraction({ window, scale }: SpaceTimeGeometry, fraction: number): number {
   return scale.toTime(window.fromUs + fraction * window.spanUs);
 }
 
 /** Returns the y of the centre of a host's lane. */
-export function getLaneY({ top, addresses, laneGap, extraTracks }: SpaceTimeFrame, address: number): number {
+export function getLaneY({ top, addresses, laneGap, extraTracks }: SpaceTimeGeometry, address: number): number {
   const lane = addresses.indexOf(address);
   return roundToTenth(top + (lane + 0.5) * laneGap + sum(extraTracks.slice(0, lane + 1)) * TRACK_HEIGHT);
 }
 
 /** Returns round tick times for the window, about one per 90 px. */
-export function getTimeAxisTicks(frame: SpaceTimeFrame): readonly number[] {
+export function getTimeAxisTicks(frame: SpaceTimeGeometry): readonly number[] {
   const { fromUs, spanUs } = frame.window;
   const scale = scaleLinear([fromUs, fromUs + spanUs], [frame.left, frame.right]);
   return scale.ticks(Math.max(2, Math.floor((frame.right - frame.left) / 90))).filter((us) => us >= 0);
@@ -131,7 +131,7 @@ const MIN_SEGMENT_WIDTH = 3;
  * the last of those that start within the same few pixels.
  */
 export function getLaneSegments(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   changes: readonly LaneChange[],
   address: number,
   untilUs: number,
@@ -160,7 +160,7 @@ export function getLaneSegments(
  * maxCount`.
  */
 export function buildDensityBarsPath(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   address: number,
   counts: readonly number[],
   maxCount: number,
@@ -201,7 +201,7 @@ const LOST_LINE_FRACTION = 0.72;
 const REQUEST_CLEARANCE = 5;
 
 /** `requestY` is the y of the request that a client's message belongs to, if that has a row. */
-export function toMessageLine(frame: SpaceTimeFrame, passage: MessageTransit, requestY?: number): MessageLine {
+export function toMessageLine(frame: SpaceTimeGeometry, passage: MessageTransit, requestY?: number): MessageLine {
   const { envelope, endAtUs, fate } = passage;
   const getY = (address: number): number =>
     requestY !== undefined && isClient(address) ? requestY + REQUEST_CLEARANCE : getLaneY(frame, address);
@@ -266,7 +266,7 @@ export function findNearestMessageLine(
  * the cone.
  */
 export function buildCausalConePath(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   reach: ReadonlyMap<number, number>,
   side: 'past' | 'future',
 ): string {
@@ -343,7 +343,7 @@ interface Span {
 
 /** Returns the x ranges in which the link between a pair of servers was cut. */
 export function getCutIntervals(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   cutChanges: readonly CutChange[],
   pair: string,
   endUs: number,

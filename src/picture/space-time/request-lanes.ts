@@ -18,7 +18,7 @@ import {
   measureChip,
   measureWords,
 } from '../requests/row-marks.ts';
-import { getLaneY, getTimeAtFraction, type SpaceTimeFrame, TRACK_HEIGHT, timeToX } from './layout.ts';
+import { getLaneY, getTimeAtFraction, type SpaceTimeGeometry, TRACK_HEIGHT, timeToX } from './layout.ts';
 
 /**
  * In a space-time diagram, a client's lane is a few tracks of requests. A request gets its track from the whole range that
@@ -50,7 +50,7 @@ export function countWantedTracks({ actions }: ClusterSpec, client: Address): nu
 }
 
 /** Gives a track to each request in the window that one has room for. Those that have gone wrong choose first. */
-export function placeRequests(timeline: Timeline, lastStep: number, frame: SpaceTimeFrame): PlacedRequest[] {
+export function placeRequests(timeline: Timeline, lastStep: number, frame: SpaceTimeGeometry): PlacedRequest[] {
   const { index, violations, staleReads } = timeline;
   const world = timeline.worldAt(lastStep);
   const [fromUs, untilUs] = [getTimeAtFraction(frame, 0), getTimeAtFraction(frame, 1)];
@@ -87,7 +87,7 @@ export function placeRequests(timeline: Timeline, lastStep: number, frame: Space
 }
 
 /** From the lane's own upwards. */
-function listTrackYs(frame: SpaceTimeFrame, client: Address): number[] {
+function listTrackYs(frame: SpaceTimeGeometry, client: Address): number[] {
   const lane = frame.addresses.indexOf(client);
   const extra = frame.extraTracks[lane] ?? 0;
   const length = lane < 0 ? 0 : extra + 1;
@@ -103,7 +103,7 @@ export function findRequestY(placed: readonly PlacedRequest[], envelope: Cluster
 /** Draws the placed requests as they are at `input.step`. Those that are sent later are left out. */
 export function drawRequestLanes(
   input: RequestInput,
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   placed: readonly PlacedRequest[],
 ): DrawnRequest[] {
   const axis = { toX: (atUs: number) => timeToX(frame, atUs), left: frame.left, right: frame.right };

@@ -5,7 +5,7 @@ import { formatVectorClock, getLogicalClocks } from '#timeline/causality/causali
 import type { FigureInput } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import type { FigureMark } from '../marks/mark.ts';
-import { getLaneY, type SpaceTimeFrame, timeToX, type VisibleStepRange } from './layout.ts';
+import { getLaneY, type SpaceTimeGeometry, timeToX, type VisibleStepRange } from './layout.ts';
 
 /** If more events than this are visible, they get no individual dots or timestamps. */
 const MAX_LABELLED_EVENTS = 600;
@@ -37,7 +37,7 @@ export interface DiagramEventDot {
 
 /** Positions the events of a step range that are inside the frame, and labels them where there is space. */
 export function layOutEventDots(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   source: StampSource,
   { fromStep, toStep, passages }: VisibleStepRange,
 ): DiagramEventDot[] {
@@ -76,7 +76,11 @@ export function layOutEventDots(
 }
 
 /** Draws the timestamp with which a process begins, below the name of its lane. */
-export function drawInitialStamp(frame: SpaceTimeFrame, address: Address, stamps: StampSource['stamps']): FigureMark[] {
+export function drawInitialStamp(
+  frame: SpaceTimeGeometry,
+  address: Address,
+  stamps: StampSource['stamps'],
+): FigureMark[] {
   if (stamps === 'none' || frame.laneGap < 2 * BELOW) return [];
   const text = stamps === 'lamport' ? '0' : formatVectorClock({ vector: new Map() }, frame.addresses);
   const x = Math.max(0, frame.left - 16 - text.length * LETTER_WIDTH);

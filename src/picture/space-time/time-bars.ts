@@ -18,7 +18,7 @@ import {
   getLaneY,
   getTimeAtFraction,
   getTimeAxisTicks,
-  type SpaceTimeFrame,
+  type SpaceTimeGeometry,
   timeToX,
   type VisibleStepRange,
 } from './layout.ts';
@@ -52,7 +52,11 @@ export interface TimeBars {
 }
 
 /** Returns null for a run in which durations decide nothing, and for a range too dense to show single messages. */
-export function drawTimeBars(source: TimeBarsInput, frame: SpaceTimeFrame, range: VisibleStepRange): TimeBars | null {
+export function drawTimeBars(
+  source: TimeBarsInput,
+  frame: SpaceTimeGeometry,
+  range: VisibleStepRange,
+): TimeBars | null {
   const { timeline } = source;
   if (range.passages === null || !dependsOnDurations(timeline.spec)) return null;
 
@@ -92,12 +96,12 @@ class BarPainter implements TimeBars {
   readonly labelBoxes: Box[] = [];
   readonly height: number;
   private readonly source: TimeBarsInput;
-  private readonly frame: SpaceTimeFrame;
+  private readonly frame: SpaceTimeGeometry;
   private readonly periods: readonly Period[];
   /** Where leases or promises are above the lanes, the writes go below them. */
   private readonly hasTwoTracks: boolean;
 
-  constructor(source: TimeBarsInput, frame: SpaceTimeFrame, periods: readonly Period[]) {
+  constructor(source: TimeBarsInput, frame: SpaceTimeGeometry, periods: readonly Period[]) {
     this.source = source;
     this.frame = frame;
     this.periods = periods;
@@ -283,7 +287,7 @@ class BarPainter implements TimeBars {
 }
 
 /** A true clock ticks twice for each tick of the axis. A script's axis shortens its gaps, so there no clock ticks. */
-function listClockTicks(frame: SpaceTimeFrame, { clock, fromUs }: ClockSetting, untilUs: number): number[] {
+function listClockTicks(frame: SpaceTimeGeometry, { clock, fromUs }: ClockSetting, untilUs: number): number[] {
   if (frame.scale.lineStarts !== undefined) return [];
   const [firstUs = 0, secondUs = firstUs + frame.window.spanUs] = getTimeAxisTicks(frame);
   const intervalUs = (secondUs - firstUs) / 2;

@@ -6,7 +6,7 @@ import { FontSize } from '../layout/font-size.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { type FigureMark, withMeaning } from '../marks/mark.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
-import { getLaneY, type SpaceTimeFrame, timeToX } from './layout.ts';
+import { getLaneY, type SpaceTimeGeometry, timeToX } from './layout.ts';
 
 /** Bars lie above a lane, so the arrow runs below it. */
 const ARROW_OFFSET = 13;
@@ -17,7 +17,7 @@ const LABEL_GAP = 10;
 const MIN_ARROW_LENGTH = 18;
 
 /** Draws the timer that has run out as an arrow below its server's lane, from when it was set to the timeout. */
-export function drawTimeout(frame: SpaceTimeFrame, timeout: Timeout, context: TextContext): FigureMark[] {
+export function drawTimeout(frame: SpaceTimeGeometry, timeout: Timeout, context: TextContext): FigureMark[] {
   const { server, setAtUs, atUs } = timeout;
   const endX = timeToX(frame, atUs);
   if (!frame.addresses.includes(server) || endX <= frame.left || endX > frame.right) return [];

@@ -2,9 +2,9 @@ import * as v from 'valibot';
 import { canonicalJson, canonicalJsonChunks, type Json } from '#base/canonical.ts';
 import type { Compression } from '#base/compression.ts';
 import { hash64 } from '#base/hash.ts';
+import { type AsyncJob, type Job, runToCompletionAsync } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import { type AsyncWork, runToCompletionAsync, type Work } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '../checks/check-code.ts';
@@ -129,7 +129,7 @@ export function encodeRunLink(link: Omit<RunLink, 'kind' | 'engine'>, compressio
 export async function* encodeRunLinkIncrementally(
   link: Omit<RunLink, 'kind' | 'engine'>,
   compression: Compression,
-): AsyncWork<string> {
+): AsyncJob<string> {
   const { position, fingerprint, branch } = link;
   const view = omit(toStoredView(link.view), 'list', 'item');
   const scenario = yield* canonicalizeInBatches(link.scenario);
@@ -265,7 +265,7 @@ function findCheckedPrefix(text: string): string | null {
 const ACTIONS_PER_BATCH = 500;
 
 /** Canonicalizes a scenario in batches of actions, because a generated one may have 20,000 of them. */
-function* canonicalizeInBatches(scenario: Scenario): Work<Scenario> {
+function* canonicalizeInBatches(scenario: Scenario): Job<Scenario> {
   const { actions: all = [] } = scenario;
   if (all.length <= ACTIONS_PER_BATCH) return canonicalScenario(scenario);
   const actions: ScheduledActionJson[] = [];
@@ -300,7 +300,7 @@ export function parseLink(hash: string, compression: Compression): Promise<Resul
 export async function* parseLinkIncrementally(
   hash: string,
   compression: Compression,
-): AsyncWork<Result<PageLink, LinkProblem>, number> {
+): AsyncJob<Result<PageLink, LinkProblem>, number> {
   if (hash.length > MAX_DECODED_LENGTH) return failWithLinkProblem('tooLarge');
 
   const [beforeScreen, screen] = splitOffPart(hash, 'show');
@@ -330,7 +330,7 @@ export async function* parseLinkIncrementally(
 async function* parseRunAndMoment(
   hash: string,
   compression: Compression,
-): AsyncWork<Result<PageLink, LinkProblem>, number> {
+): AsyncJob<Result<PageLink, LinkProblem>, number> {
   const written = parseHandwrittenLink(hash);
   if (written !== null) return written;
   const plain = decodeMangledLink(hash);
@@ -348,7 +348,7 @@ async function* parseRunAndMoment(
 async function* parseRunLink(
   received: string,
   compression: Compression,
-): AsyncWork<Result<PageLink, LinkProblem>, number> {
+): AsyncJob<Result<PageLink, LinkProblem>, number> {
   const payload = await inflatePayload(received, compression);
   if (!payload.ok) return payload;
   const link = yield* parsePayload(payload.value);
@@ -458,7 +458,7 @@ const payloadSchema = objectSchema({
   view: v.exactOptional(linkViewSchema),
 });
 
-async function* parsePayload(json: unknown): AsyncWork<Result<RunLink, LinkProblem>, number> {
+async function* parsePayload(json: unknown): AsyncJob<Result<RunLink, LinkProblem>, number> {
   if (json === null) return failWithLinkProblem('foreign');
   const payload = v.safeParse(payloadSchema, json);
   if (!payload.success) return failWithLinkProblem('foreign');
@@ -485,7 +485,7 @@ function toLinkedScenario(parsed: ParsedScenario): LinkedScenario {
 function* restoreChoices(
   { scenario }: { readonly scenario: Scenario },
   choices: PackedChoices,
-): Work<LinkedScenario, number> {
+): Job<LinkedScenario, number> {
   const unpacked = yield* unpackChoices(scenario, choices);
   if (!unpacked.ok) return unpacked;
   const read = toLinkedScenario(validateScenario(unpacked.value.scenario));

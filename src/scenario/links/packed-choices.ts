@@ -1,5 +1,5 @@
+import type { Job } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import type { Work } from '#base/work.ts';
 import { createEngine, exceedsRunLimits } from '#engine/cluster/cluster.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
@@ -87,7 +87,7 @@ function choiceAfterStep(action: ScheduledActionJson | undefined): number | null
 }
 
 /** Splits a scenario into its packed choices and the rest. Returns null if there is nothing to pack. */
-export function* packChoices(scenario: Scenario): Work<{ scenario: Scenario; choices: PackedChoices } | null, number> {
+export function* packChoices(scenario: Scenario): Job<{ scenario: Scenario; choices: PackedChoices } | null, number> {
   const list = scenario.actions ?? [];
   const sequences = findChoiceSequences(list);
   const count = sequences.reduce((sum, { first, end }) => sum + end - first, 0);
@@ -120,7 +120,7 @@ interface ReplayedRanks {
  * Replays the run until all these choices are made, and returns the rank of each among the steps possible at that
  * point.
  */
-function* replayForRanks(spec: ClusterSpec, wanted: ReadonlySet<ClusterPlacedAction>): Work<ReplayedRanks, number> {
+function* replayForRanks(spec: ClusterSpec, wanted: ReadonlySet<ClusterPlacedAction>): Job<ReplayedRanks, number> {
   const ranks = new Map<ClusterPlacedAction, number>();
   const run = createEngine(spec).open(null, false);
   for (let seen = 0; seen < wanted.size && run.step < MAX_REPLAYED_STEPS;) {
@@ -153,7 +153,7 @@ interface UnresolvedChoice {
 export function* unpackChoices(
   scenario: Scenario,
   { runs, after }: PackedChoices,
-): Work<Result<{ readonly scenario: Scenario; readonly same: boolean }, string>, number> {
+): Job<Result<{ readonly scenario: Scenario; readonly same: boolean }, string>, number> {
   const sequences: UnresolvedChoice[][] = [];
   for (const [, afterStep, text] of runs) {
     const ranks = text.length > 2 * MAX_CHOICES ? null : decodeRanks(text);
@@ -195,7 +195,7 @@ const UNREADABLE_MESSAGE =
 function* resolveChoices(
   spec: ClusterSpec,
   unknown: ReadonlySet<UnresolvedChoice>,
-): Work<Result<string, string>, number> {
+): Job<Result<string, string>, number> {
   const run = createEngine(spec).open(null, false);
   for (let seen = 0; seen < unknown.size;) {
     const next = run.nextAction() as UnresolvedChoice | null;

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { StoryFact } from '../facts/types.ts';
 import { type CommandHistory, type CommandRow, traceCommand } from './history.ts';
@@ -75,7 +75,7 @@ export function* listDecidingRows(
   timeline: Timeline,
   { rows }: CommandHistory,
   outcome: RequestOutcome,
-): Work<CommandRow[]> {
+): Job<CommandRow[]> {
   const chosen = new Set<CommandRow>();
 
   const missed = outcome.harm?.kind === 'stale' ? outcome.harm.missed : null;

@@ -1,6 +1,6 @@
 import type { EntryId } from '#analysis/logs/entry-copies.ts';
 import { groupBy } from '#base/arrays.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { type Fact, isClientOrder } from '#engine/cluster/types.ts';
 import { findCreationStep } from '#timeline/history/value-history.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
@@ -72,7 +72,7 @@ export function* traceCommand(
   timeline: Timeline,
   subject: CommandSubject,
   lastStep: number,
-): Work<CommandHistory | null> {
+): Job<CommandHistory | null> {
   const sentStep = 'sentStep' in subject ? subject.sentStep : yield* findSentStep(timeline, subject, lastStep);
   const command = sentStep === null || sentStep > lastStep ? null : readSentCommand(timeline, sentStep);
   if (command === null) return null;
@@ -96,7 +96,7 @@ export function* traceCommand(
 }
 
 /** Goes from an entry to the request that a leader appended it for, and from that to the client's order. */
-function* findSentStep(timeline: Timeline, entry: EntryId, lastStep: number): Work<number | null> {
+function* findSentStep(timeline: Timeline, entry: EntryId, lastStep: number): Job<number | null> {
   const createdStep = yield* findCreationStep(timeline, entry, lastStep);
   const creation = findStoryStep(timeline, createdStep ?? 0);
   const envelope = creation && getReceived(creation);
@@ -123,7 +123,7 @@ function readSentCommand(timeline: Timeline, sentStep: number): SentCommand | nu
  * Returns the command's own facts and their context, from its sending until it is settled. The story groups its rows
  * block by block, and the tracker must have seen a whole block before that block's facts can be filtered.
  */
-function* followCommand(timeline: Timeline, tracker: CommandTracker, lastStep: number): Work<StoryFact[]> {
+function* followCommand(timeline: Timeline, tracker: CommandTracker, lastStep: number): Job<StoryFact[]> {
   const facts: StoryFact[] = [];
 
   for (let first = tracker.command.sentStep; first <= lastStep;) {
@@ -142,7 +142,7 @@ function* followCommand(timeline: Timeline, tracker: CommandTracker, lastStep: n
   return facts;
 }
 
-function* observeSteps(timeline: Timeline, tracker: CommandTracker, first: number, last: number): Work {
+function* observeSteps(timeline: Timeline, tracker: CommandTracker, first: number, last: number): Job {
   for (let number = first; number <= last; number++) {
     if (number === first || number % SLICE_STEPS === 1) {
       yield;
@@ -182,7 +182,7 @@ function* listContextFacts(
   tracker: CommandTracker,
   told: readonly StoryFact[],
   lastStep: number,
-): Work<StoryFact[]> {
+): Job<StoryFact[]> {
   const facts: StoryFact[] = [];
   const toldSteps = new Set(told.map(getStep));
 

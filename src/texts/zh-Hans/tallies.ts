@@ -4,10 +4,10 @@ export const tallies = {
     read: '{server} 处的读',
     entryOfTerm: '{index}（任期 {term}）',
   },
-  seats: {
+  markers: {
     counted: '已计入',
     repeated: '重复计入',
-    unfounded: '误计入',
+    countedWithoutEvidence: '误计入',
     uncounted: '已同意，但未计入',
     refused: '已拒绝',
     open: '未计入',
@@ -61,8 +61,8 @@ export const tallies = {
   miscounts: {
     twice: '不是多数派：{names} 被重复计入',
     nonVoter: '不是多数派：{names} 不是投票者',
-    unfoundedVote: '不是多数派：{names} 没有投这一票',
-    unfoundedCopy: '不是多数派：{names} 当时未存储 {entry}',
+    voteWithoutEvidence: '不是多数派：{names} 没有投这一票',
+    copyWithoutEvidence: '不是多数派：{names} 当时未存储 {entry}',
     tooFew: '{share} 不是多数派',
   },
 } as const;

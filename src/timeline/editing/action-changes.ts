@@ -1,5 +1,5 @@
 import { canonicalJson, type Json } from '#base/canonical.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { ClusterAction, ClusterPlacedAction, WireMessage } from '#engine/cluster/types.ts';
 import { startsUserAction } from '../steering.ts';
 import type { Timeline } from '../timeline.ts';
@@ -33,7 +33,7 @@ const toKey = (value: object): string => canonicalJson(value as Json);
 const getActionKey = ({ action, partOf }: TimedAction): string => partOf ?? toKey(action);
 
 /** Plays a copy, because extending the run itself would show its future in the panes. */
-function* listTimedActions(timeline: Timeline): Work<readonly TimedAction[]> {
+function* listTimedActions(timeline: Timeline): Job<readonly TimedAction[]> {
   const run = timeline.branchWithActionList(timeline.steps, timeline.spec.actions);
   const { actions } = run.spec;
   const lastStep = actions.reduce((last, { place }) => Math.max(last, 'afterStep' in place ? place.afterStep : 0), 0);
@@ -64,7 +64,7 @@ function isAtSameMoment(a: TimedAction, b: TimedAction): boolean {
 }
 
 /** An action that was moved is both added and removed. */
-export function* findActionChanges(original: Timeline, whatIf: Timeline): Work<ActionChanges> {
+export function* findActionChanges(original: Timeline, whatIf: Timeline): Job<ActionChanges> {
   const before = yield* listTimedActions(original);
   const unmatched: Map<string, TimedAction[]> = Map.groupBy(before, getActionKey);
 

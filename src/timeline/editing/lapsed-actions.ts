@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec, WireMessage, World } from '#engine/cluster/types.ts';
 import { findSteeringCommand, type SteeringCommand } from '../steering.ts';
 import { listServersAtGoal, parseSteeringGoal } from '../steering-goal.ts';
@@ -21,7 +21,7 @@ export interface LapsedAction {
 }
 
 /** Lists the lapsed actions among those that both runs have reached. The runs share their actions by identity. */
-export function* findLapsedActions(original: Timeline, edited: Timeline, sharedStep = 0): Work<LapsedAction[]> {
+export function* findLapsedActions(original: Timeline, edited: Timeline, sharedStep = 0): Job<LapsedAction[]> {
   const originalSteps = getFirstStepByAction(original);
   const editedSteps = getFirstStepByAction(edited);
   const lapsed: LapsedAction[] = [];

@@ -1,5 +1,5 @@
 import { assert } from '#base/assert.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterHost } from '#engine/cluster/types.ts';
@@ -25,7 +25,7 @@ export interface ServerField {
 }
 
 /** A search that finishes one batch of steps at a time, and yields what it has found in it. */
-export type HistorySearch<Found> = Work<void, Found | null>;
+export type HistorySearch<Found> = Job<void, Found | null>;
 
 /** A multiple of the distance between checkpoints, so that no step is replayed twice. */
 const BATCH_STEPS = 2 * CHECKPOINT_INTERVAL_STEPS;
@@ -59,7 +59,7 @@ function* searchChanges(
   }
 }
 
-function* findLastChange(search: HistorySearch<ValueChange>): Work<ValueChange | null, null> {
+function* findLastChange(search: HistorySearch<ValueChange>): Job<ValueChange | null, null> {
   for (const change of search) {
     if (change !== null) return change;
     yield null;
@@ -100,7 +100,7 @@ function holdsEntry(host: ClusterHost | null, { index, term }: EntryCopy): boole
 }
 
 /** Returns the step that gave the cluster its first copy of an entry, or null if it has had none by `lastStep`. */
-export function* findCreationStep(timeline: Timeline, entry: EntryCopy, lastStep: number): Work<number | null, null> {
+export function* findCreationStep(timeline: Timeline, entry: EntryCopy, lastStep: number): Job<number | null, null> {
   const exists: StateReader = ({ hosts }) => hosts.some((host) => holdsEntry(host, entry));
   const isAuthor = (host: ClusterHost): boolean => {
     const state = getRaftState(host);
@@ -119,7 +119,7 @@ export function* findCreationStep(timeline: Timeline, entry: EntryCopy, lastStep
   return exists(getQueryScopeAt(timeline, 0)) ? 0 : earliestStep;
 }
 
-function* findLockStep(timeline: Timeline, { index, term }: EntryCopy, lastStep: number): Work<number | null, null> {
+function* findLockStep(timeline: Timeline, { index, term }: EntryCopy, lastStep: number): Job<number | null, null> {
   const { commitments, spec } = timeline;
   const isLocked: StateReader = (scope) =>
     isCoveredByCommitPoint(commitments.getActualCommitPoint(spec, scope), index, term);

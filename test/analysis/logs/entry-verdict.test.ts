@@ -1,6 +1,6 @@
 import { assert, expect, test } from 'vitest';
 import { computeSafeLogIndex, judgeEntry, surveyLogs } from '#analysis/logs/entry-verdict.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { findEntryFateAt } from '#languages/driver/model/entry-fate.ts';

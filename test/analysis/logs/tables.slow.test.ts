@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { findEntryFateAt } from '#languages/driver/model/entry-fate.ts';
 import { atLevel, sampleCases, sampleSize } from '../../level.ts';

@@ -1,6 +1,6 @@
 import type { LogMoment } from '#analysis/logs/entry-copies.ts';
 import { judgeEntry, surveyLogs } from '#analysis/logs/entry-verdict.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';

@@ -1,5 +1,5 @@
 import { assert, expect, test } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { buildClientHistory, listClients } from '#engine/safety/history.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { parseScenario } from '#scenario/parse.ts';

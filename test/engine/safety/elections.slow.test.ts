@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import {
   computeElectionStats,

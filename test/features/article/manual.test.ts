@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { MANUAL_PAGES } from 'virtual:manual';
 import { expect, test, vi } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { renderManualPages } from '#features/article/build/manual-page.tsx';
 import { listManualEntries } from '#features/article/search-entries.ts';
 import { labels } from '#features/article/texts/en/labels.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { getSolution } from '#features/build-raft/model/solution.ts';
 import { LAST_STEP } from '#features/build-raft/model/step-numbers.ts';
 import {

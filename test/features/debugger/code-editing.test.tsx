@@ -3,7 +3,7 @@ import { EditorState } from '@codemirror/state';
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import CodePane from '#features/debugger/code/code-pane.tsx';
 import { closeCodeEditor, openCodeEditor, removeCodeLine } from '#features/debugger/code/editing/edit-actions.ts';
 import { editStore, findDraft } from '#features/debugger/code/editing/edit-store.ts';

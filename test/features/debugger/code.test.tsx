@@ -1,7 +1,7 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import BreakpointsPane from '#features/debugger/breakpoints/breakpoints-pane.tsx';
 import CodePane from '#features/debugger/code/code-pane.tsx';
 import { toggleLineBreakpoint } from '#features/debugger/code/line-breakpoints.ts';

@@ -1,6 +1,6 @@
 import { act, render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import ArrivalCard from '#features/debugger/event/arrival-card.tsx';
 import EventCard from '#features/debugger/event/event-card.tsx';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';

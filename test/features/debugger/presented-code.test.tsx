@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { removeCodeLine } from '#features/debugger/code/editing/edit-actions.ts';
 import PresentedCode from '#features/debugger/code/presented-code.tsx';
 import { runCodeTest } from '#features/find-run/model/code/run-test.ts';

@@ -1,6 +1,6 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { assert, beforeEach, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { planRandomFaults } from '#features/faults/model/random-faults.ts';

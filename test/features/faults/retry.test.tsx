@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { assert, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { findLostReply, tryRemedy } from '#features/faults/model/lost-reply.ts';
 import { messages } from '#features/faults/texts/en/index.ts';
 import { returnToOriginal } from '#page/commands/arrow-keys.ts';

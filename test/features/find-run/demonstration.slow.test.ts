@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { playDemonstration } from '#features/find-run/demonstration.ts';
 import type { ComparedRuns } from '#features/find-run/describe/compared-runs.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { strToU8, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { runToCompletionAsync } from '#base/work.ts';
+import { runToCompletionAsync } from '#base/job.ts';
 import { readSubmissions } from '#features/grading/model/submissions.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 

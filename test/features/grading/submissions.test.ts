@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it, vi } from 'vitest';
-import { runToCompletionAsync } from '#base/work.ts';
+import { runToCompletionAsync } from '#base/job.ts';
 import type { InputFile } from '#features/grading/model/files.ts';
 import { GRADING_LIMITS } from '#features/grading/model/limits.ts';
 import { readSubmissions } from '#features/grading/model/submissions.ts';

@@ -23,7 +23,7 @@ import { editActions } from '#page/store/branches/action-edit.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { runAnalysis } from '#page/store/run-analysis.ts';
 import { savedScenes } from '#page/store/saved-work.ts';
-import { appStore, capturePlace, openPlace } from '#page/store/store.ts';
+import { appStore, capturePlace, changePlace } from '#page/store/store.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { getStops, type StopJson } from '#scenario/types.ts';
@@ -209,7 +209,7 @@ it('keeps a newer text in "Your work" when undo or Back leads to an older one', 
   const older = capturePlace();
   const listTitles = () => savedScenes.get().map(({ title }) => title);
   changeScene({ title: 'Newer' });
-  openPlace(older);
+  changePlace({ place: older, history: 'push' });
   expect(listTitles()).toEqual(expect.arrayContaining(['Mine: first', 'Newer: first']));
 
   changeScene({ title: 'Newest' });

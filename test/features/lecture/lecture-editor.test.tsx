@@ -14,7 +14,7 @@ import { getActiveLecture } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
 import { togglePresentationMode } from '#page/scene/presenting.ts';
 import { savedPlaylists, savedScenes } from '#page/store/saved-work.ts';
-import { capturePlace, openPlace } from '#page/store/store.ts';
+import { capturePlace, changePlace } from '#page/store/store.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { app, renderRoute, replaceFieldText } from '../../page/page.tsx';
@@ -132,7 +132,7 @@ it('never overwrites newer work with a place that Back leads to', async () => {
   const older = capturePlace();
   await userEvent.type(field(author.sceneTitle), ' new');
 
-  act(() => openPlace(older));
+  act(() => changePlace({ place: older, history: 'push' }));
   await settle();
   expect([savedItems()[0]?.own?.scenario.title, app().scenario.title]).toEqual(Array(2).fill('Split vote old new'));
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { buildRandomQuestionTexts } from '#features/practise/describe.ts';
 import { commonLogPrefixLength, listPossibleWinners } from '#features/practise/model/random/election.ts';

@@ -1,5 +1,5 @@
 import { assert, expect, test } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { explainCounterexample } from '#features/find-run/describe/scripted-counterexample.ts';
 import { playCounterexample } from '#features/find-run/model/played-counterexample.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { haveSameState } from '#analysis/broken-rules/broken-rule-effects.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { encodeWorld } from '#engine/cluster/encode.ts';
 import type { ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { isCommitSafe } from '#analysis/logs/entry-verdict.ts';
 import { findMajorities, NO_MAJORITIES } from '#analysis/majorities/majorities.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { withAuthorship } from '#languages/code/model/authorship.ts';
 import { readDraft } from '#languages/script/model/draft.ts';

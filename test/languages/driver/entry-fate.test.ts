@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { EntryId } from '#analysis/logs/entry-copies.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { type ClusterAction, type ClusterPlacedAction, ELECTION_TIMER, type World } from '#engine/cluster/types.ts';

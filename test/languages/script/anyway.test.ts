@@ -1,7 +1,7 @@
 import { assert, expect, test } from 'vitest';
 import { surveyLogs } from '#analysis/logs/entry-verdict.ts';
 import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { findForcedLine } from '#features/editor/model/allow-line.ts';
 import { compileScript } from '#languages/script/model/compile.ts';
 import { LINES } from '#languages/script/model/grammar/lines.ts';

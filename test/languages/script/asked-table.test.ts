@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { buildAskedTable } from '#languages/script/model/asked-table.ts';
 import { compileScript } from '#languages/script/model/compile.ts';
 import { interpreterPort } from '#scenario/code.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { getProgramText } from '#features/debugger/model/text-edits.ts';
 import { listGaps } from '#languages/code/model/gaps.ts';

@@ -1,5 +1,5 @@
 import { assert, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { compileDraft, compileScript } from '#languages/script/model/compile.ts';
 import { EXAMPLE_SCRIPTS } from '#languages/script/model/writing/examples.ts';
 import { writeMessageFate } from '#languages/script/model/writing/message-fate.ts';

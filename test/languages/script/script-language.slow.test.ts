@@ -1,6 +1,6 @@
 import { assert, expect, test } from 'vitest';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { describeWhyNotDetails } from '#features/why-not/describe/outlook.ts';
 import { describeExperiment } from '#features/why-not/describe/repairs.ts';

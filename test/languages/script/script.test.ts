@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { type DescribedScript, readScript } from '#languages/script/describe/script.ts';
 import { describeDraft, formatScriptAsMarkdown } from '#languages/script/describe/script-draft.ts';
 import { compileScript } from '#languages/script/model/compile.ts';

@@ -1,5 +1,5 @@
 import { assert, expect, test } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';

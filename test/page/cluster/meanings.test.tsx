@@ -57,11 +57,11 @@ const SHOWS_COMMITMENT: readonly MarkKind[] = [
   'commitDot',
 ];
 const SHOWS_OUTCOME: readonly MarkKind[] = [
-  'countedSeat',
-  'uncountedSeat',
+  'countedMarker',
+  'uncountedMarker',
   'uncountedCopy',
-  'refusedSeat',
-  'openSeat',
+  'refusedMarker',
+  'openMarker',
   'compared',
 ];
 

@@ -1,4 +1,4 @@
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import { removeCodeLine, restoreAll } from '#features/debugger/code/editing/edit-actions.ts';
 import { allowsEditing } from '#features/debugger/code/editing/edit-store.ts';

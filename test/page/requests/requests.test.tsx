@@ -1,7 +1,7 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { ClusterView } from '#page/cluster/cluster-view.tsx';
 import { InvariantStatus } from '#page/headline/safety-rules.tsx';
 import { isPaneInView } from '#page/layout/panes.ts';

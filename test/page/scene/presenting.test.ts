@@ -5,7 +5,7 @@ import { getActiveQuestion } from '#page/scene/quiz.ts';
 import { openUrlHash } from '#page/sharing/open-link.ts';
 import { buildLinkHash } from '#page/sharing/share.ts';
 import { getLastReachedStop, getStopFinder } from '#page/store/scene/scene-stops.ts';
-import { applyPlace, appStore } from '#page/store/store.ts';
+import { appStore, changePlace } from '#page/store/store.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { LECTURE_PLAYLIST } from '#scenario/library/playlist.ts';
 import { loadScene } from '../../scenes/support.ts';
@@ -113,7 +113,7 @@ describe('the ninety-minute lecture', () => {
       const restored = copyPlaceThroughJson();
       await startTestPage();
       allowMotion();
-      applyPlace(restored);
+      changePlace({ place: restored, history: 'skip' });
       expect([
         describePosition(),
         getActiveQuestion(appStore.getState()),

@@ -80,7 +80,7 @@ const WAYS_OUT: Record<string, WayOut> = {
   // These links are too long for the dialog to draw their code.
   qrCode: {
     carries: [],
-    read: async () => (await finish(buildShareUrl('', {}, { audience: 'qrCode', sent: withSentDraft(app()) }))).url,
+    read: async () => (await finish(buildShareUrl('', {}, { purpose: 'qrCode', sent: withSentDraft(app()) }))).url,
   },
   playlist: { carries: ['comment'], read: () => finish(buildLectureHash({ list: toPlaylist() }, 'recipient')) },
   playlistWithTick: {

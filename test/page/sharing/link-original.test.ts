@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { runToCompletionAsync } from '#base/work.ts';
+import { runToCompletionAsync } from '#base/job.ts';
 import { loadOriginal } from '#page/sharing/link-original.ts';
 import { Timeline } from '#timeline/timeline.ts';
 

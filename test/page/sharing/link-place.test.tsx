@@ -1,6 +1,6 @@
 import { act, render, screen } from '@testing-library/react';
 import { assert, beforeEach, describe, expect, expectTypeOf, it } from 'vitest';
-import { runToCompletion, runToCompletionAsync } from '#base/work.ts';
+import { runToCompletion, runToCompletionAsync } from '#base/job.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { tryOwnBug } from '#features/debugger/code/editing/edit-actions.ts';
 import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
@@ -57,7 +57,7 @@ const crash = (server: number): void => performActions({ do: 'crash', server });
 
 describe('the types', () => {
   type Rows = typeof LINK_FIELDS;
-  type Visible = FieldName<Scope, 'audience' | 'recipient'>;
+  type Visible = FieldName<Scope, 'projector' | 'recipient'>;
   type Covers<Table, Name extends string> = Table extends LinkFieldTable<Name> ? true : false;
 
   it('ask for a row for each field that a recipient may see', () => {
@@ -72,7 +72,7 @@ describe('the types', () => {
     expectTypeOf<Extract<keyof Disclosed['state'], Private>>().toBeNever();
 
     const { state } = await disclose(app(), 'speaker');
-    const owned = listFields(['work', 'view', 'tab', 'address', 'browser', 'transient'], 'owner');
+    const owned = listFields(['document', 'view', 'tab', 'address', 'browser', 'transient'], 'owner');
     expect([...owned, 'scriptDraft', 'wayBack', 'guesses'].filter((name) => name in state)).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@ import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import * as fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import { isDeepEqual } from '#base/deep-equal.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';

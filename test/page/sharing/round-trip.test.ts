@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { assert, expect, it, onTestFinished, vi } from 'vitest';
+import { type Job, runToCompletionAsync } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
-import { runToCompletionAsync, type Work } from '#base/work.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { getPaneChoice } from '#page/layout/layout.ts';
 import { narrator } from '#page/scene/narration.ts';
@@ -31,7 +31,7 @@ import { Tab } from '../tab.ts';
 /** Writes the link of random places, reads it, and compares each field that the table of link fields marks as carried. */
 
 /** The reader moves on from the link's moment. This stand-in only shows which note it was asked for. */
-function* markOpeningNote(place: Place, { openingNote }: readerEntry.ReaderOptions): Work<Place, number> {
+function* markOpeningNote(place: Place, { openingNote }: readerEntry.ReaderOptions): Job<Place, number> {
   yield 1;
   return openingNote === undefined ? place : { ...place, openNote: openingNote };
 }

@@ -1,6 +1,6 @@
 import { act } from '@testing-library/react';
 import { afterEach, expect, it, type MockInstance, onTestFinished, vi } from 'vitest';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { quizStore } from '#features/practise/state/quiz-session.ts';
 import { hasPendingEdit, scheduleEdit } from '#languages/script/page/typing.ts';
 import { getFeatures } from '#page/store/feature.ts';
@@ -10,7 +10,7 @@ import { appStore } from '#page/store/store.ts';
 import { dismissMenu } from '#page/store/view/open-menu.ts';
 import { startBackgroundJob } from '#scheduler/background-job.ts';
 import { jobWorkerPort } from '#scheduler/job-worker-port.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { app, applyActions, openDefaultRun } from '../page.tsx';
 import { startTestPage, stopTestPage } from '../test-page.ts';
 
@@ -19,7 +19,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-function* workForever(): Work {
+function* workForever(): Job {
   for (;;) yield;
 }
 
@@ -85,7 +85,7 @@ it.each(['', '#/run?servers=3&at=300ms', '#/scene/split-vote', '#/learn'])(
     await act(async () => {
       app().play();
       dismissMenu();
-      void runWork(workForever(), { sliceMs: 0 });
+      void runJob(workForever(), { sliceMs: 0 });
       void loadWithRetry('rest', () => Promise.reject(new Error('offline')));
       await vi.advanceTimersByTimeAsync(1);
     });

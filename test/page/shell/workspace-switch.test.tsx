@@ -8,7 +8,7 @@ import { openFirstVisitRun } from '#page/scene/first-run.ts';
 import { buildShareUrl } from '#page/sharing/share.ts';
 import { WorkspaceSwitch } from '#page/shell/workspace-switch.tsx';
 import { setWatches } from '#page/store/breakpoints/debug-queries.ts';
-import { applyPlace, capturePlace } from '#page/store/store.ts';
+import { capturePlace, changePlace } from '#page/store/store.ts';
 import { parseQuery } from '#scenario/conditions/compile.ts';
 import { en } from '#texts/en/index.ts';
 import { app, openSceneAt } from '../page.tsx';
@@ -103,7 +103,7 @@ it('keeps an edited script as the run, and its half-typed line', async () => {
 
 async function openLab(): Promise<void> {
   await loadTab('#/run?servers=3');
-  applyPlace(adoptAsExercise(capturePlace(), { title: 'Lab', excused: [] } as never));
+  changePlace({ place: adoptAsExercise(capturePlace(), { title: 'Lab', excused: [] } as never), history: 'skip' });
   openPane('code');
 }
 

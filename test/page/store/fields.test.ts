@@ -1,7 +1,7 @@
 import { expect, expectTypeOf, it } from 'vitest';
 import { FIELDS, type FieldTable } from '#page/store/fields.ts';
 import { EMPTY_PLACE } from '#page/store/place.ts';
-import { applyPlace, appStore, capturePlace } from '#page/store/store.ts';
+import { appStore, capturePlace, changePlace } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { app, openSceneAt, seekStep } from '../page.tsx';
 
@@ -37,7 +37,7 @@ it('applies a place in one update, which leaves nothing of the place before', as
 
   const updates: AppState[] = [];
   const unsubscribe = appStore.subscribe((state) => updates.push(state));
-  applyPlace(place);
+  changePlace({ place, history: 'skip' });
   unsubscribe();
 
   expect(updates).toHaveLength(1);

@@ -7,7 +7,7 @@ import { createBreakpoint } from '#page/store/breakpoints/breakpoints.ts';
 import { createConditionTrigger } from '#page/store/breakpoints/condition-trigger.ts';
 import { subscribeFrame } from '#page/store/playback/frame.ts';
 import { DEFAULT_SPEED } from '#page/store/playback/playback-speed.ts';
-import { applyPlace, appStore, currentBranch, currentTimeline } from '#page/store/store.ts';
+import { appStore, changePlace, currentBranch, currentTimeline } from '#page/store/store.ts';
 import { restorePlace, serializePlace } from '#page/store/stored-place.ts';
 import type { Breakpoint } from '#page/store/types.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';
@@ -351,7 +351,7 @@ describe('a session', () => {
     const hash = stateHash(currentTimeline(state()).worldAt(150));
     const { branches, cursor } = state();
     await startTestPage();
-    applyPlace(restored);
+    changePlace({ place: restored, history: 'skip' });
     expect(state().branches.map(({ name }) => name)).toEqual(branches.map(({ name }) => name));
     expect(state().cursor).toEqual(cursor);
     expect(stateHash(currentTimeline(state()).worldAt(150))).toBe(hash);

@@ -147,8 +147,5 @@ it('offers the original run and a comparison after an action in the past', async
   await userEvent.click(screen.getByRole('button', { name: en.branches.compare }));
   expect(app().besideId).toBe(1);
   await userEvent.click(screen.getByRole('button', { name: en.scenePlayback.toOriginal }));
-  expect(pinLabels()).toEqual([
-    fillTemplate(en.actions.crash.sentence, { server: 'S1' }),
-    'x=7',
-  ]);
+  expect(pinLabels()).toEqual([fillTemplate(en.actions.crash.sentence, { server: 'S1' }), 'x=7']);
 });

@@ -1,5 +1,5 @@
 import { assert, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { drawThumbnail } from '#picture/cluster/thumbnail.ts';
 import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';

@@ -6,7 +6,7 @@ import { estimateTextWidth } from '#picture/layout/text-metrics.ts';
 import type { FigureMark } from '#picture/marks/mark.ts';
 import { drawRequests } from '#picture/requests/request-table.ts';
 import { measureRequestRows } from '#picture/requests/row-count.ts';
-import { createSpaceTimeFrame } from '#picture/space-time/layout.ts';
+import { createSpaceTimeGeometry } from '#picture/space-time/layout.ts';
 import { drawRequestLanes, placeRequests } from '#picture/space-time/request-lanes.ts';
 import { getTexts, listLanguages, loadTexts } from '#texts/index.ts';
 import { sampleSeeds } from '../../level.ts';
@@ -45,7 +45,7 @@ it('keeps only the words on a phone', () => {
 
 it('shows in the space-time diagram nothing that comes after the cursor', () => {
   const input = atMs(1000);
-  const frame = createSpaceTimeFrame(
+  const frame = createSpaceTimeGeometry(
     { width: 800, height: 400 },
     [101, 1, 2, 3, 4, 5],
     { fromUs: 600_000, spanUs: 800_000 },

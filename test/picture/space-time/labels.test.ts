@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { drawSpaceTimeDiagram, splitLabelsAtCursor } from '#picture/space-time/diagram.ts';
-import { createSpaceTimeFrame } from '#picture/space-time/layout.ts';
+import { createSpaceTimeGeometry } from '#picture/space-time/layout.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { flatten, readTexts } from '../figure-inputs.ts';
@@ -13,7 +13,7 @@ function drawLabels() {
   );
   const input = createFigureInputAt({ ...defaultScenario, actions }, 500);
   const addresses = input.timeline.worldAt(input.step).hosts.map(({ address }) => address);
-  const frame = createSpaceTimeFrame({ width: 900, height: 500 }, addresses, { fromUs: 380_000, spanUs: 120_000 });
+  const frame = createSpaceTimeGeometry({ width: 900, height: 500 }, addresses, { fromUs: 380_000, spanUs: 120_000 });
   return drawSpaceTimeDiagram(
     input,
     frame,

@@ -5,7 +5,7 @@ import {
   buildCausalConePath,
   buildDensityBarsPath,
   buildDotsPath,
-  createSpaceTimeFrame,
+  createSpaceTimeGeometry,
   findNearestMessageLine,
   getLaneSegments,
   getLaneY,
@@ -19,7 +19,10 @@ import {
 import type { LaneChange } from '#timeline/changes.ts';
 import type { MessageTransit } from '#timeline/history/message-transits.ts';
 
-const frame = createSpaceTimeFrame({ width: 1046, height: 400 }, [101, 1, 2, 3], { fromUs: 100_000, spanUs: 500_000 });
+const frame = createSpaceTimeGeometry({ width: 1046, height: 400 }, [101, 1, 2, 3], {
+  fromUs: 100_000,
+  spanUs: 500_000,
+});
 
 function change(atUs: number, term: number): LaneChange {
   return { step: atUs, atUs, address: 1, state: 'up', term, role: 'follower' };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
 import { wrapText } from '#picture/layout/text-metrics.ts';

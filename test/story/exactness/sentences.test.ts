@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { chooseEntryName } from '#analysis/logs/entry-name.ts';
 import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { at } from '#base/assert.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';

@@ -1,6 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { type CommandHistory, traceCommand } from '#story/commands/history.ts';
 import { listRowFacts } from '#story/facts/row-facts.ts';

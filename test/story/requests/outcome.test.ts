@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { listDecidingRows } from '#story/commands/deciding-rows.ts';
 import { listAllowedHarms } from '#story/commands/harms.ts';

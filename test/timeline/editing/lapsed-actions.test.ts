@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { describeLapsedAction } from '#texts/describe/actions.ts';

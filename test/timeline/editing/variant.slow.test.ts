@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { runToCompletion } from '#base/job.ts';
 import { bitsToRange, RandomPurpose, randomBits } from '#base/random.ts';
-import { runToCompletion } from '#base/work.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { parseScenario } from '#scenario/parse.ts';

@@ -4,8 +4,8 @@ import {
   appStore,
   currentTimeline,
   hasStops,
-  isAudienceWindow,
   isPresentationMode,
+  isProjectorWindow,
   notifyFeaturesChanged,
   schedulePause,
 } from '#page/api/state.ts';
@@ -137,7 +137,7 @@ export function startClassController(): void {
   classFeatureHooks.hooks = { onArrowKey: handleArrowKey, headline: getClassHeadline };
   notifyFeaturesChanged();
 
-  const isOwner = !isAudienceWindow(appStore.getState());
+  const isOwner = !isProjectorWindow(appStore.getState());
   let isSyncScheduled = false;
   const scheduleSync = (): void => {
     if (!isOwner || isSyncScheduled) return;

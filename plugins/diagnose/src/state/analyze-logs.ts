@@ -1,4 +1,4 @@
-import { type AsyncWork, mapProgress, runToCompletionAsync } from '#base/work.ts';
+import { type AsyncJob, mapProgress, runToCompletionAsync } from '#base/job.ts';
 import type { UpdateBuilder } from '#scheduler/background-job.ts';
 import { diagnoseClusterLogs } from '../model/conclusions/investigate.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
@@ -28,7 +28,7 @@ export interface LogAnalysisTask {
 }
 
 /** Streams and analyses files of any size. Yields the fraction read, from 0 to 1. */
-export async function* analyzeLogFiles({ files, format }: LogAnalysisTask): AsyncWork<LogAnalysisResult, number> {
+export async function* analyzeLogFiles({ files, format }: LogAnalysisTask): AsyncJob<LogAnalysisResult, number> {
   const reader = new ClusterLogReader(format);
   const total = files.reduce((sum, { size }) => sum + size, 0) || 1;
   let done = 0;
@@ -95,7 +95,7 @@ const MAX_QUOTED_LENGTH = 2_000;
 const GZIP_MAGIC = [0x1f, 0x8b];
 
 /** Streams a whole file into the sink, decompressing it if needed, and then ends the sink. Yields the bytes read. */
-async function* streamFile(file: File, sink: ByteSink): AsyncWork<void, number> {
+async function* streamFile(file: File, sink: ByteSink): AsyncJob<void, number> {
   const start = new Uint8Array(await file.slice(0, GZIP_MAGIC.length).arrayBuffer());
   let read = 0;
   const counted = file.stream().pipeThrough(
@@ -179,7 +179,7 @@ export type LogWorkerMessage =
 export async function* logAnalysisJob(
   task: LogAnalysisTask,
   send: (message: LogWorkerMessage) => void,
-): AsyncWork<UpdateBuilder<LogWorkerMessage>, UpdateBuilder<LogWorkerMessage>> {
+): AsyncJob<UpdateBuilder<LogWorkerMessage>, UpdateBuilder<LogWorkerMessage>> {
   try {
     const incident = yield* mapProgress(analyzeLogFiles(task), (share) => () => ({ kind: 'progress', share }) as const);
     send({ kind: 'incident', incident: withEmptyResultLists(incident) });

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
+import { runToCompletionAsync } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import { runToCompletionAsync } from '#base/work.ts';
 import { appStore, createPageStore } from '#page/api/state.ts';
 import { parseLenientJsonFile } from '#scenario/json/json-text.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';

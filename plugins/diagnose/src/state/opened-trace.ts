@@ -1,7 +1,7 @@
-import { type AsyncWork, mapProgress, type Work } from '#base/work.ts';
+import { type AsyncJob, type Job, mapProgress } from '#base/job.ts';
 import { openTool } from '#page/api/scene.ts';
 import { type AppState, appStore, currentTimeline, openPane, showStoryAbout } from '#page/api/state.ts';
-import { delay } from '#scheduler/run-work.ts';
+import { delay } from '#scheduler/run-job.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { formatTracedServerName } from '../describe/own-raft.ts';
@@ -25,7 +25,7 @@ export function getOpenedTrace(state: AppState): OpenedTrace | undefined {
 /** Reads files while showing a progress bar. Resolves to null if the user cancels. */
 async function readWithProgress<T>(
   files: readonly File[],
-  read: (sources: TraceFileReader[], others: string[]) => AsyncWork<T>,
+  read: (sources: TraceFileReader[], others: string[]) => AsyncJob<T>,
 ): Promise<T | null> {
   const total = files.reduce((sum, { size }) => sum + size, 1);
   let bytesRead = 0;
@@ -43,7 +43,7 @@ async function readWithProgress<T>(
     }
   }
 
-  async function* readAll(): AsyncWork<T> {
+  async function* readAll(): AsyncJob<T> {
     const sources = files.map((file) => new TraceFileReader(file.name, readChunks(file)));
     const others: string[] = [];
     for (const source of sources) if (!(yield* source.begin())) others.push(source.name);
@@ -126,7 +126,7 @@ export async function openTraceAtLine(
 /** If the user cancels, resolves to the timeline as far as it has been replayed. */
 async function replayToEnd(spec: Timeline['spec'], steps: number): Promise<Timeline> {
   const timeline = Timeline.of(spec);
-  function* replay(): Work<void, number> {
+  function* replay(): Job<void, number> {
     while (timeline.extendTo({ maxSteps: SLICE_SIZE.steps }) > 0) yield timeline.steps / steps;
   }
   await appStore.playhead.runAsyncTask(replay());

@@ -15,9 +15,9 @@ import { ariaRoleProps, Button, type TimeZoomController, useElementSize, watchTi
 import type { Size } from '#picture/layout/point.ts';
 import { drawLanes } from '#picture/space-time/lanes.ts';
 import {
-  createSpaceTimeFrame,
+  createSpaceTimeGeometry,
   getLaneY,
-  type SpaceTimeFrame,
+  type SpaceTimeGeometry,
   type TimeWindow,
   timeToX,
   xToTime,
@@ -103,7 +103,7 @@ export function InteractiveLogDiagram({ report, lanes, window, atUs, outage, onT
 /** Zooms and pans the time window by wheel, touch and drag. Returns a function that zooms around the centre. */
 function useTimeZoom(
   svg: RefObject<SVGSVGElement | null>,
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   onWindow: (window: TimeWindow) => void,
 ): (factor: number) => void {
   const { left, right } = frame;
@@ -131,11 +131,11 @@ export interface LogDiagramProps {
 export function computeLogDiagramFrame(
   size: Size,
   { report, window }: Pick<LogDiagramProps, 'report' | 'window'>,
-): SpaceTimeFrame {
+): SpaceTimeGeometry {
   const addresses = report.servers.map((_, index) => index + 1);
   const letters = Math.max(9, ...report.servers.map(({ label }) => label.length));
   return {
-    ...createSpaceTimeFrame(size, addresses, window),
+    ...createSpaceTimeGeometry(size, addresses, window),
     left: Math.min(size.width / 4, letters * LETTER_WIDTH_PX + 12),
   };
 }
@@ -145,7 +145,7 @@ export function LogDiagramSvg({
   report,
   lanes,
   frame,
-}: Omit<LogDiagramProps, 'window'> & { readonly frame: SpaceTimeFrame }) {
+}: Omit<LogDiagramProps, 'window'> & { readonly frame: SpaceTimeGeometry }) {
   const texts = useFeatureTexts(getDiagnoseTexts);
   const { logsWindow, spacetime } = texts;
   const clip = useId();
@@ -250,7 +250,7 @@ function listCountedRanges({ findings, fromUs: startUs }: ClusterLogReport): Log
 
 /** Locates the labels of frozen and sealed servers, whose lanes look alike. Narrow intervals get none. */
 function locateIdleLabels(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   { servers, serverFaults, fromUs: startUs }: ClusterLogReport,
   endUs: number,
 ) {
@@ -267,7 +267,7 @@ function locateIdleLabels(
  * Locates the ends of partitions that may have healed earlier than drawn. Partitions are drawn between adjacent lanes.
  */
 function locateUnknownCutEnds(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   { servers, serverFaults, fromUs }: ClusterLogReport,
   endUs: number,
 ) {
@@ -287,7 +287,7 @@ const LABEL_WIDTH = 90;
 
 /** Positions the headings above time ranges. Of two that would overlap, the one earlier in the list is kept. */
 function layOutHeadings<T extends LogTimeRange>(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   ranges: readonly T[],
   getText: (range: T) => string,
 ) {

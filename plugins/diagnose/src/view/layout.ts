@@ -1,7 +1,7 @@
 import { utcTicks } from 'd3';
 import { clamp } from '#base/clamp.ts';
 import type { Point, Size } from '#picture/layout/point.ts';
-import { type SpaceTimeFrame, type TimeWindow, timeToX } from '#picture/space-time/layout.ts';
+import { type SpaceTimeGeometry, type TimeWindow, timeToX } from '#picture/space-time/layout.ts';
 import { getServerPairKey } from '#timeline/changes.ts';
 import type { LogTimeRange } from '../state/lanes.ts';
 
@@ -30,7 +30,7 @@ export function fitTimeWindowToRange(window: TimeWindow, { fromUs, toUs }: LogTi
  * Builds vertical bars for time ranges, each at least 2 px wide. They form a single SVG path, as there may be
  * thousands.
  */
-export function buildTimeRangeBarsPath(frame: SpaceTimeFrame, ranges: readonly LogTimeRange[], top = 0): string {
+export function buildTimeRangeBarsPath(frame: SpaceTimeGeometry, ranges: readonly LogTimeRange[], top = 0): string {
   const { left, right, bottom } = frame;
   let path = '';
   let end = left;
@@ -53,7 +53,7 @@ const DAY_US = 86_400_000_000;
 
 /** Returns axis ticks at round wall-clock times. `startUs` is the Unix time at which the logs begin. */
 export function computeWallClockTicks(
-  frame: SpaceTimeFrame,
+  frame: SpaceTimeGeometry,
   startUs: number,
 ): { readonly x: number; readonly label: string }[] {
   const { window, left, right } = frame;

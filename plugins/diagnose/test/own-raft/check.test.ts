@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToCompletionAsync } from '#base/work.ts';
+import { runToCompletionAsync } from '#base/job.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { sampleCases } from '../../../../test/level.ts';

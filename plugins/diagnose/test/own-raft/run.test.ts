@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToCompletionAsync } from '#base/work.ts';
+import { runToCompletionAsync } from '#base/job.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { listStoryRows } from '#story/rows.ts';
 import { listStepNumbers } from '#story/story.ts';

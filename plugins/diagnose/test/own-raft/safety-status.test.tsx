@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { runToCompletionAsync } from '#base/work.ts';
+import { runToCompletionAsync } from '#base/job.ts';
 import { InvariantStatus } from '#page/headline/safety-rules.tsx';
 import { app } from '../../../../test/page/page.tsx';
 import { runTimeline } from '../../../../test/run-timeline.ts';

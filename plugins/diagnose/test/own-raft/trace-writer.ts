@@ -1,4 +1,4 @@
-import { runToCompletionAsync } from '#base/work.ts';
+import { runToCompletionAsync } from '#base/job.ts';
 import { createEngine, openClusterRun } from '#engine/cluster/cluster.ts';
 import { formatCommand } from '#engine/cluster/command-text.ts';
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToCompletionAsync } from '#base/work.ts';
+import { runToCompletionAsync } from '#base/job.ts';
 import { patternOf } from '../../../../test/text-patterns.ts';
 import { checkTraces } from '../../src/model/own-raft/read-trace.ts';
 import { en } from '../texts.ts';

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { UpdateBuilder } from '#scheduler/background-job.ts';
 import { type Experiment, listSettingCombinations, measureRuns } from '../model/experiment.ts';
 
@@ -23,7 +23,7 @@ export function* experimentJob({
   experiment,
   first,
   every,
-}: ExperimentWorkerTask): Work<UpdateBuilder<PackedMeasurements>, UpdateBuilder<PackedMeasurements>> {
+}: ExperimentWorkerTask): Job<UpdateBuilder<PackedMeasurements>, UpdateBuilder<PackedMeasurements>> {
   const combinations = listSettingCombinations(experiment);
   const unsent: number[] = [];
   const takeUnsent = (): PackedMeasurements => Float64Array.from(unsent.splice(0));

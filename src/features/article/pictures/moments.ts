@@ -12,7 +12,7 @@ import { type Figure, groupAt, labelAt, omitMarks } from '#picture/marks/mark.ts
 import { createTableLayers } from '#picture/moment-layers.ts';
 import { flattenRequest } from '#picture/requests/row-marks.ts';
 import { drawLaneLabel, drawSpaceTimeDiagram } from '#picture/space-time/diagram.ts';
-import { createSpaceTimeFrame } from '#picture/space-time/layout.ts';
+import { createSpaceTimeGeometry } from '#picture/space-time/layout.ts';
 import { drawRequestLanes } from '#picture/space-time/request-lanes.ts';
 import { deriveMomentView } from '#story/moment/moment-view.ts';
 import { en } from '#texts/en/index.ts';
@@ -113,7 +113,7 @@ function drawBars(input: FigureInput): Figure {
   const { timeline, step, atUs, name, texts } = input;
   const addresses = listLaneAddresses(input);
   const size = { width: PANEL_WIDTH, height: (addresses.length + 1) * BAR_LANE_HEIGHT };
-  const frame = createSpaceTimeFrame({ ...size, width: PANEL_WIDTH - 2 }, addresses, {
+  const frame = createSpaceTimeGeometry({ ...size, width: PANEL_WIDTH - 2 }, addresses, {
     fromUs: 0,
     spanUs: Math.max(1, atUs),
   });

@@ -1,4 +1,4 @@
-import { type Work, withProgress } from '#base/work.ts';
+import { type Job, withProgress } from '#base/job.ts';
 import { isFlawless, type Judgement, judgeCode } from '#features/find-run/model/code/judge.ts';
 import { LAST_STEP } from './step-numbers.ts';
 import { getStepSubject, runStepTests } from './steps.ts';
@@ -10,7 +10,7 @@ export interface Score {
 }
 
 /** Finds how many steps a program passes, up to `dueStep`. Yields the step that is being tested. */
-export function* scoreProgram(code: string, dueStep: number): Work<Score, number> {
+export function* scoreProgram(code: string, dueStep: number): Job<Score, number> {
   const judge = (step: number) => withProgress(judgeCode(getStepSubject(step, code)), () => step);
 
   // A step includes the earlier ones, so a pass settles them all. Its quick tests tell whether that is worth a try.
@@ -36,7 +36,7 @@ export function* scoreVersions(
   latest: string,
   earlier: readonly string[],
   dueStep: number,
-): Work<{ readonly latestScore: number; readonly better: ScoredVersion | null }> {
+): Job<{ readonly latestScore: number; readonly better: ScoredVersion | null }> {
   const latestScore = (yield* scoreProgram(latest, dueStep)).passedStep;
 
   let better: ScoredVersion | null = null;
@@ -51,7 +51,7 @@ export function* scoreVersions(
 }
 
 /** Returns the first step whose fixed tests fail, or else `lastStep`. */
-export function* findFailingStep(code: string, lastStep: number): Work<number> {
+export function* findFailingStep(code: string, lastStep: number): Job<number> {
   let step = lastStep;
   while (step > 1 && !isFlawless(yield* runStepTests(step - 1, code))) step--;
   return step;

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { isRunBehindProgram } from '#features/debugger/code/editing/follow-program.ts';
 import { isFlawless, type Judgement } from '#features/find-run/model/code/judge.ts';
 import { codeVerdictStore, isVerdictOn } from '#features/find-run/state/code-verdict-store.ts';
@@ -6,7 +6,7 @@ import { getCodeExercise } from '#page/store/current-run.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { appStore } from '#page/store/store.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { LAST_STEP } from '../model/step-numbers.ts';
 import { runStepTests } from '../model/steps.ts';
 import { buildProgress, hasProgramChanged, keepIfBest, markAsEdited, saveProgress } from './progress.ts';
@@ -17,7 +17,7 @@ import { playIfNewlyPassed } from './success.ts';
 const checking = pageState(() => ({ controller: new AbortController() }));
 
 /** Returns the highest step up to `highest` whose fixed tests pass, given that `known` does. */
-function* findPassedStep(code: string, known: number, highest: number): Work<number> {
+function* findPassedStep(code: string, known: number, highest: number): Job<number> {
   for (let step = highest; step > known; step--) if (isFlawless(yield* runStepTests(step, code))) return step;
   return known;
 }
@@ -41,7 +41,7 @@ async function updateMarks(verdict: Judgement, step: number, signal: AbortSignal
   markUpTo(highest);
 
   // The code may pass earlier steps that the user has skipped. They get no mark, but count for Hand in.
-  const passedStep = await runWork(findPassedStep(code, known, Math.max(highest, step - 1)), { signal });
+  const passedStep = await runJob(findPassedStep(code, known, Math.max(highest, step - 1)), { signal });
   if (passedStep === undefined || signal.aborted) return;
 
   if (passedStep < highest) markUpTo(passedStep);

@@ -28,7 +28,7 @@ import type { AppState, CodeExercise, Place } from '#page/store/types.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import type { LinkFeatureRequest } from '#scenario/links/handwritten-link.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import type { Language } from '#texts/index.ts';
 import { findFailingStep } from '../model/score.ts';
 import { getSolution } from '../model/solution.ts';
@@ -93,7 +93,7 @@ async function prepareStep(
   const dueStep = isReceived ? (received ?? getCodeExercise(appStore.getState()))?.dueStep : undefined;
   const exercise = { ...createExercise(step, isReceived, language), untouchedCode, dueStep };
   // The fixed tests are enough to choose a run. The verdict then tries the rest.
-  const judgement = await withProgressBar(runWork(runStepTests(step, code)));
+  const judgement = await withProgressBar(runJob(runStepTests(step, code)));
 
   const failure = isFlawless(judgement) ? null : chooseExample(step, judgement);
   const example = failure ?? getSuccessExample(step, judgement);
@@ -240,6 +240,6 @@ export async function readHandedInLink(linked: Place, written: string, context: 
   if (code === findProgram(EXERCISE_PROGRAM_ID)?.text)
     return adoptAsExercise(place, createExercise(step, false, page.language));
 
-  const failingStep = await withProgressBar(runWork(findFailingStep(code, step)));
+  const failingStep = await withProgressBar(runJob(findFailingStep(code, step)));
   return adoptAsExercise(place, { ...createExercise(failingStep, true, page.language), dueStep: step });
 }

@@ -3,7 +3,7 @@ import { EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editin
 import { compileProgram } from '#languages/code/model/program.ts';
 import { Button } from '#page/controls/button.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
-import { useWork } from '#page/hooks/use-work.ts';
+import { useJob } from '#page/hooks/use-job.ts';
 import { downloadFile } from '#page/sharing/save-file.ts';
 import { CopyField } from '#page/sharing/share-dialog.tsx';
 import { useFeatureTexts } from '#page/store/texts.ts';
@@ -26,7 +26,7 @@ export default function HandInDialog({ request }: { readonly request: { readonly
   const [problems, setProblems] = useState<readonly string[]>([]);
 
   const score = useMemo(() => () => scoreVersions(latest, earlier, dueStep), [latest, earlier, dueStep]);
-  const { latestScore, better = null } = useWork(score, { renderSliceMs: 0, isUrgent: true }) ?? {};
+  const { latestScore, better = null } = useJob(score, { renderSliceMs: 0, isUrgent: true }) ?? {};
   const { code, passedStep } = usesBetter && better !== null ? better : { code: latest, passedStep: latestScore };
   const link = useLink(code, useAssignedStep() ?? request.step);
 

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { CodeFinding } from '#features/find-run/model/code/finding.ts';
 import { isFlawless } from '#features/find-run/model/code/judge.ts';
 import { findFailure } from '#features/find-run/model/code/monitored-run.ts';
 import { useCodeVerdict } from '#features/find-run/state/code-verdict-store.ts';
-import { useWork } from '#page/hooks/use-work.ts';
+import { useJob } from '#page/hooks/use-job.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { getWorldAtCursor, useAppState } from '#page/store/hooks.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
@@ -17,7 +17,7 @@ function countTroubles(state: AppState): number {
   return violations.length + getWorldAtCursor(state).hosts.filter(({ up }) => !up).length;
 }
 
-function findFailureByCursor(state: AppState): Work<CodeFinding | null> {
+function findFailureByCursor(state: AppState): Job<CodeFinding | null> {
   return findFailure(toScenarioWithActions(state.scenario, currentTimeline(state)), state.cursor.step);
 }
 
@@ -34,7 +34,7 @@ export function useLaterStep(currentStep: number): number | null {
     () => (troubles === 0 || spec.code === undefined ? null : () => findFailureByCursor(appStore.getState())),
     [spec, troubles],
   );
-  const failure = useWork(search, { renderSliceMs: 0, isUrgent: true });
+  const failure = useJob(search, { renderSliceMs: 0, isUrgent: true });
 
   const step = failure?.cause ? findTeachingStep(failure.cause.kind) : 0;
   return step > currentStep && verdict !== null && isFlawless(verdict) ? step : null;

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { isFlawless } from '#features/find-run/model/code/judge.ts';
 import { useCodeVerdict } from '#features/find-run/state/code-verdict-store.ts';
-import { useWork } from '#page/hooks/use-work.ts';
+import { useJob } from '#page/hooks/use-job.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import type { CodeExercise } from '#page/store/types.ts';
 import { scoreProgram } from '../model/score.ts';
@@ -20,7 +20,7 @@ export function useScore({ step, isReceived }: CodeExercise): number | null {
   const needsScoring = isReceived && !passesAll && (!isLastStep || verdict?.phase === 'done');
 
   const scoreCode = useMemo(() => (code === undefined ? null : () => scoreProgram(code, LAST_STEP)), [code]);
-  const score = useWork(scoreCode, { isPaused: !needsScoring, renderSliceMs: 0, isUrgent: true });
+  const score = useJob(scoreCode, { isPaused: !needsScoring, renderSliceMs: 0, isUrgent: true });
 
   if (!isReceived) return ownPassedStep;
   if (passesAll) return LAST_STEP;

@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { EntryId } from '#analysis/logs/entry-copies.ts';
 import { judgeCommitment, surveyStartingLogs } from '#analysis/logs/entry-verdict.ts';
 import { assertNever } from '#base/assert.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { formatCommand } from '#engine/cluster/command-text.ts';
 import { listServerHosts } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';

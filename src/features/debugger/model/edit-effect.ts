@@ -1,6 +1,6 @@
 import { haveSameState } from '#analysis/broken-rules/broken-rule-effects.ts';
+import type { Job } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
-import type { Work } from '#base/work.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { getSettledUs } from '#timeline/playback/look-ahead.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
@@ -24,7 +24,7 @@ export function* findEditEffect(
   spec: ClusterSpec,
   original: ClusterSpec,
   seen: Pick<Timeline, 'steps' | 'endUs'>,
-): Work<EditEffect> {
+): Job<EditEffect> {
   const uneditedSpec = { ...omit(spec, 'code'), broken: original.broken };
   const unedited = Timeline.of(original.code === undefined ? uneditedSpec : { ...uneditedSpec, code: original.code });
   const edited = Timeline.of(spec);

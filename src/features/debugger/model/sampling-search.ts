@@ -1,5 +1,5 @@
+import type { Job } from '#base/job.ts';
 import { weakMemoize } from '#base/memoize.ts';
-import type { Work } from '#base/work.ts';
 import type { Query } from '#scenario/conditions/compile.ts';
 import { findHitsBetween, getQueryScopeAt, type QueryHit } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -46,7 +46,7 @@ export class SamplingSearch {
   }
 
   /** Fills in `hits`, yielding after each sample. */
-  *search(): Work {
+  *search(): Job {
     for (const sample of this.steps) {
       if (sample !== null && this.hits.every(({ step }) => step !== sample)) {
         this.hits.push(...this.hitsAt(sample));

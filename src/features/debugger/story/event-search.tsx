@@ -3,7 +3,7 @@ import { lowerBound } from '#base/arrays.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import { Button } from '#page/controls/button.tsx';
 import { type ScanProgress, ScanProgressBar, useScans } from '#page/controls/scan-progress.tsx';
-import { useWork } from '#page/hooks/use-work.ts';
+import { useJob } from '#page/hooks/use-job.ts';
 import { focusInSight } from '#page/input/scrolling.ts';
 import { takeTypedAhead } from '#page/input/type-ahead.ts';
 import { getQueryServers } from '#page/store/breakpoints/query-servers.ts';
@@ -61,7 +61,7 @@ export function useEventSearch({ run: timeline, firstStep, lastStep, endStep }: 
 
   const scanning = useScans(search === null ? [] : [search.scan], timeline.steps);
   const sample = useMemo(() => (search === null ? null : () => search.glance.search()), [search]);
-  useWork(sample, { isPaused: scanning.progress === 1 || scanning.isStopped, renderSliceMs: 0 });
+  useJob(sample, { isPaused: scanning.progress === 1 || scanning.isStopped, renderSliceMs: 0 });
 
   const found = search?.scan.hits ?? NO_HITS;
   // The sampling finds hits in steps that the full scan has not reached yet.

@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import type { Job } from '#base/job.ts';
 import { US_PER_SECOND } from '#base/time.ts';
-import type { Work } from '#base/work.ts';
 import { subscribeFrame } from '#page/store/playback/frame.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { Branch } from '#page/store/types.ts';
 import { refreshViews } from '#page/store/view/page-actions.ts';
 import { markFirstDifference } from '#page/store/view/view-actions.ts';
-import { delay, runWork } from '#scheduler/run-work.ts';
+import { delay, runJob } from '#scheduler/run-job.ts';
 import { DifferenceFinder, type FirstDifference, findMatchingStep } from '#timeline/editing/comparison.ts';
 import { getSettledUs } from '#timeline/playback/look-ahead.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
@@ -47,7 +47,7 @@ function followBeside(timeline: Timeline) {
   let drawn = getBesideStep(timeline);
 
   /** Moves to the cursor's moment, in time slices if that is far. `wasPlaying` is false after a seek. */
-  function* catchUp(onChange: () => void, wasPlaying: boolean): Work {
+  function* catchUp(onChange: () => void, wasPlaying: boolean): Job {
     for (;;) {
       const before = drawn;
       drawn = getBesideStep(timeline);
@@ -78,7 +78,7 @@ function followBeside(timeline: Timeline) {
     const update = (wasPlaying: boolean): void => {
       cancel();
       work = new AbortController();
-      void runWork(catchUp(onChange, wasPlaying), { signal: work.signal });
+      void runJob(catchUp(onChange, wasPlaying), { signal: work.signal });
     };
 
     const unsubscribe = subscribeFrame(() => {
@@ -113,7 +113,7 @@ function extendPair([first, second]: BranchPair, settledUs: number): boolean {
 }
 
 /** Simulates and compares in turns, until neither has anything left to do. */
-function* searchPair(pair: BranchPair, finder: DifferenceFinder, settledUs: number): Work {
+function* searchPair(pair: BranchPair, finder: DifferenceFinder, settledUs: number): Job {
   for (;;) {
     const hasGrown = extendPair(pair, settledUs);
     const hasMore = finder.advance(COMPARED_STEPS_PER_BATCH);
@@ -149,7 +149,7 @@ export function useFirstDifference([first, second]: BranchPair): DifferenceSearc
     const search = async (): Promise<void> => {
       isRunning = true;
       await delay();
-      await runWork(searchPair([first, second], finder, settledUs), { signal, onProgress: showProgress });
+      await runJob(searchPair([first, second], finder, settledUs), { signal, onProgress: showProgress });
       if (signal.aborted) return;
 
       showProgress();

@@ -1,6 +1,6 @@
 import { EVERYONE_ELSE, type Instruction, type PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { at } from '#base/assert.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { BROKEN_RULE_NAMES } from '#engine/broken-rules/broken-rules.ts';
 import { type CompiledScript, compileDraft } from '#languages/script/model/compile.ts';
 import { parseLine } from '#languages/script/model/parse.ts';
@@ -14,13 +14,13 @@ export interface ChangedScript {
   readonly line: number;
 }
 
-function* compileIfAllowed(lines: readonly string[]): Work<CompiledScript | null> {
+function* compileIfAllowed(lines: readonly string[]): Job<CompiledScript | null> {
   const { script, problems } = yield* compileDraft(lines.join('\n'));
   return problems.length === 0 && script?.lines.at(-1)?.status !== 'refused' ? script : null;
 }
 
 /** Looks for a broken rule under which a script's refused line happens. */
-export function* findAllowingRule(text: string, { lines }: Pick<CompiledScript, 'lines'>): Work<ChangedScript | null> {
+export function* findAllowingRule(text: string, { lines }: Pick<CompiledScript, 'lines'>): Job<ChangedScript | null> {
   const [first] = lines;
   const refused = lines.at(-1);
   if (first === undefined || refused?.status !== 'refused') return null;
@@ -55,7 +55,7 @@ function formatForcedInstruction(instruction: Instruction, names: readonly strin
 export function* findForcedLine(
   text: string,
   { lines, writtenNames }: Pick<CompiledScript, 'lines' | 'writtenNames'>,
-): Work<ChangedScript | null> {
+): Job<ChangedScript | null> {
   const refused = lines.at(-1);
   const source = splitLines(text).lines.find(({ line }) => line === refused?.line);
   if (refused?.status !== 'refused' || source === undefined) return null;

@@ -1,4 +1,4 @@
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { describeTableVerdicts, describeTableWinners } from '#languages/script/describe/log-table.ts';
 import { buildAskedTable } from '#languages/script/model/asked-table.ts';
 import { compileScript } from '#languages/script/model/compile.ts';

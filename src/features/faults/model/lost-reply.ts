@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { ClientMember, FinishedOperation } from '#engine/cluster/types.ts';
 import { listClients } from '#engine/safety/history.ts';
 import type { Address } from '#engine/simulation/types.ts';
@@ -90,7 +90,7 @@ export function* tryRemedy(
   timeline: Timeline,
   lost: LostReply,
   remedy: Remedy,
-): Work<RetryRun | null> {
+): Job<RetryRun | null> {
   if (lost.step > MAX_COMPARED_STEPS) return null;
   const variant = createVariant(scenario, timeline, (each) => ({
     ...each,
@@ -109,7 +109,7 @@ export function* tryRemedy(
 }
 
 /** Returns null unless the client retries, and its command ends within two of its timeouts from the loss. */
-function* playUntilReply(run: Timeline, lost: LostReply, lostUs: number): Work<Omit<RetryRun, 'variant'> | null> {
+function* playUntilReply(run: Timeline, lost: LostReply, lostUs: number): Job<Omit<RetryRun, 'variant'> | null> {
   while (run.extendTo({ steps: lost.step, maxSteps: STEPS_PER_BATCH }) > 0) yield;
 
   const limit = { atUs: lostUs + 2 * run.spec.clientTimeoutUs, steps: 2 * MAX_COMPARED_STEPS };
@@ -125,7 +125,7 @@ function* playUntilReply(run: Timeline, lost: LostReply, lostUs: number): Work<O
   return null;
 }
 
-function* haveSameEvents(a: Timeline, b: Timeline, lastStep: number): Work<boolean> {
+function* haveSameEvents(a: Timeline, b: Timeline, lastStep: number): Job<boolean> {
   const describe = (run: Timeline, from: number, to: number): string => {
     const parts: string[] = [];
     run.visitEvents(from, to, (step, events) => {

@@ -1,6 +1,6 @@
 import { getLeadershipStatus } from '#analysis/preconditions/stall.ts';
+import type { Job } from '#base/job.ts';
 import { US_PER_MS } from '#base/time.ts';
-import type { Work } from '#base/work.ts';
 import { getSpecLink, openClusterRun } from '#engine/cluster/cluster.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import type {
@@ -71,7 +71,7 @@ export interface FaultPlan {
 }
 
 /** Plans from a moment before which no safety rule is violated. Each `attempt` gives another plan. */
-export function* planRandomFaults(timeline: Timeline, from: RunCursor, attempt: number): Work<FaultPlan, number> {
+export function* planRandomFaults(timeline: Timeline, from: RunCursor, attempt: number): Job<FaultPlan, number> {
   const planner = new Planner(timeline, from, new RandomStream(timeline.spec.seed + from.step, attempt));
   planner.releaseTimers();
 

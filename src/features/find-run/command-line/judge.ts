@@ -1,6 +1,6 @@
 import { joinLines } from '#base/escape-controls.ts';
+import { type Job, runToCompletion } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
-import { runToCompletion, type Work } from '#base/work.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { isGuaranteeViolation } from '#languages/driver/model/guarantees.ts';
 import { type CliIo, ExitCode, printDiagnostics, printResult } from '#package/cli/io.ts';
@@ -120,7 +120,7 @@ function judgeWithin(rules: RuleSources, { seed, seconds, triesStoredScripts }: 
 
 /** Runs a search to its end or until time is up, and returns how far it has got. */
 function searchWithin<Progress extends { readonly events: number }>(
-  search: Work<Progress, () => Progress>,
+  search: Job<Progress, () => Progress>,
   seconds: number,
   io: CliIo,
 ): Progress & { readonly timedOut: boolean } {

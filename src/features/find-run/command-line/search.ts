@@ -1,7 +1,7 @@
 import { findClosestName } from '#base/closest-name.ts';
 import { joinLines } from '#base/escape-controls.ts';
+import { runToCompletion } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import { runToCompletion } from '#base/work.ts';
 import { BROKEN_RULE_NAMES, type BrokenRuleName, preservesLiveness } from '#engine/broken-rules/broken-rules.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { INVARIANTS, type InvariantName } from '#engine/safety/invariants.ts';

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { IncrementalSearch } from './search.ts';
 
 interface SearchBudget {
@@ -17,7 +17,7 @@ export function* alternateSearches(
   safety: IncrementalSearch,
   stalls: IncrementalSearch | null,
   budget: SearchBudget,
-): Work {
+): Job {
   let limit = stalls === null ? budget.eventsAfterStall : budget.events;
 
   for (;;) {

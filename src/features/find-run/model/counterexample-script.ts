@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import type { InvariantName, Violation } from '#engine/safety/invariants.ts';
 import { isGuaranteeViolation } from '#languages/driver/model/guarantees.ts';
@@ -61,7 +61,7 @@ export interface FoundViolation {
 const MAX_STEPS = 5000;
 
 /** Writes the shortest script that it can find with the same violation as a run. Null if no script reproduces it. */
-export function* writeCounterexample(found: FoundViolation): Work<ScriptedCounterexample | null> {
+export function* writeCounterexample(found: FoundViolation): Job<ScriptedCounterexample | null> {
   const { scenario, step, continuesScript = false } = found;
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const prefix = continuesScript ? (scenario.script?.text ?? '') : '';
@@ -113,7 +113,7 @@ const MAX_DEPENDENT_LINES = 3;
  * Plays an outline without the instructions that have become impossible, and returns it up to the instruction that violates the rule.
  * Null if none does.
  */
-function* cutAfterHarm(outline: Outline, invariant: InvariantName): Work<Outline | null> {
+function* cutAfterHarm(outline: Outline, invariant: InvariantName): Job<Outline | null> {
   const openingLines = formatOpening(outline).length;
   let { instructions } = outline;
 
@@ -149,11 +149,11 @@ function findHarm(
 }
 
 /** Applies edits for as long as the rule is still violated. Merging two lines may let further ones go. */
-function* shorten(start: Outline, invariant: InvariantName): Work<Outline> {
+function* shorten(start: Outline, invariant: InvariantName): Job<Outline> {
   const tried = new Set([formatOutline(start)]);
   let outline = start;
 
-  function* findFirst(candidates: Iterable<Outline>): Work<Outline | null> {
+  function* findFirst(candidates: Iterable<Outline>): Job<Outline | null> {
     for (const candidate of candidates) {
       const text = formatOutline(candidate);
       if (tried.has(text)) continue;
@@ -179,20 +179,20 @@ function* shorten(start: Outline, invariant: InvariantName): Work<Outline> {
   }
 }
 
-function* mergeLines(outline: Outline): Work<Outline> {
+function* mergeLines(outline: Outline): Job<Outline> {
   const driver = yield* openDriver(outline);
   return driver === null
     ? outline
     : { ...outline, instructions: yield* mergeInstructions(outline.instructions, driver) };
 }
 
-function* openDriver(outline: Outline): Work<Opening['driver'] | null> {
+function* openDriver(outline: Outline): Job<Opening['driver'] | null> {
   const script = yield* compileIfValid(formatOpening(outline).join('\n'), getOutlineCode(outline));
   // The setup alone does not have the servers that join later.
   return script?.names.length === outline.names.length ? script.forkDriver() : null;
 }
 
-function* finish(shortest: Outline, invariant: InvariantName): Work<ScriptedCounterexample | null> {
+function* finish(shortest: Outline, invariant: InvariantName): Job<ScriptedCounterexample | null> {
   const renumbered = numberWritesByAppearance(numberServersByAppearance(shortest));
   const isKept = (yield* cutAfterHarm(renumbered, invariant))?.instructions.length === shortest.instructions.length;
   const outline = isKept ? renumbered : shortest;

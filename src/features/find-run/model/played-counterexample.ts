@@ -1,5 +1,5 @@
 import { assert } from '#base/assert.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { CompiledScript } from '#languages/script/model/compile.ts';
 import { compileIfValid, replayScript } from '#languages/script/model/transcription/transcribe.ts';
@@ -33,7 +33,7 @@ export interface PlayedCounterexample extends ScriptedCounterexample, ComparedSc
 }
 
 /** Plays a script that is known to be free of mistakes, with its own rules and with Raft's. */
-export function* compareScriptWithRaft(text: string): Work<ComparedScript> {
+export function* compareScriptWithRaft(text: string): Job<ComparedScript> {
   const script = yield* compileIfValid(text);
   assert(script !== null, 'the script has been played before');
 
@@ -43,7 +43,7 @@ export function* compareScriptWithRaft(text: string): Work<ComparedScript> {
   return { text, own, comparison };
 }
 
-export function* playCounterexample(counterexample: ScriptedCounterexample): Work<PlayedCounterexample> {
+export function* playCounterexample(counterexample: ScriptedCounterexample): Job<PlayedCounterexample> {
   const { text, invariant, harmLine } = counterexample;
   const compared = yield* compareScriptWithRaft(text);
   const { timeline, rows } = compared.own;
@@ -58,7 +58,7 @@ export function* playCounterexample(counterexample: ScriptedCounterexample): Wor
   return { ...counterexample, ...compared, harm: harm ?? null, decidingStep };
 }
 
-function* runScript(script: CompiledScript): Work<ScriptRun> {
+function* runScript(script: CompiledScript): Job<ScriptRun> {
   const timeline = yield* replayScript(script);
   return { script, timeline, rows: listStoryRows(timeline, 1, script.world.step) };
 }

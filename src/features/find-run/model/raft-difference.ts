@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { FinishedOperation, World } from '#engine/cluster/types.ts';
 import { type CompiledScript, compileDraft, type PlayedLine } from '#languages/script/model/compile.ts';
@@ -27,7 +27,7 @@ export interface RaftDifference {
 }
 
 /** Plays a script without its broken and custom rules. Null if it has none, or if they change nothing. */
-export function* findRaftDifference(own: CompiledScript): Work<RaftDifference | null> {
+export function* findRaftDifference(own: CompiledScript): Job<RaftDifference | null> {
   const ruleLines = own.setup.filter(({ kind }) => kind === 'break' || kind === 'rule').map(({ line }) => line);
   if (ruleLines.length === 0) return null;
 

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { CUSTOM_RULE_NAMES } from '#engine/custom-rules/definitions.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
@@ -50,7 +50,7 @@ export const SEARCHED_CLUSTER_SIZES = [3, 4, 5] as const;
 export const RULE_SEARCH_EVENTS = 2_000_000;
 const BUDGET = { events: RULE_SEARCH_EVENTS, eventsAfterStall: 150_000 };
 
-type RuleSearch = Work<RuleSearchProgress, () => RuleSearchProgress>;
+type RuleSearch = Job<RuleSearchProgress, () => RuleSearchProgress>;
 
 /** Judges validated custom rules under basic Raft's settings. The same options give the same verdict. */
 export function* judgeRules(rules: RuleSources, { seed, known }: RuleSearchOptions): RuleSearch {

@@ -1,5 +1,5 @@
 import { CUSTOM_RULE_SCRIPTS } from 'virtual:demonstrations';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { isGuaranteeViolation } from '#languages/driver/model/guarantees.ts';
@@ -19,7 +19,7 @@ import { listRuleDifferences, type RuleVerdict } from './rule-verdict.ts';
 const UNSAFE_SYMPTOMS: readonly Symptom[] = ['two-leaders', 'lost-write', 'different-commands'];
 
 /** Returns the verdict of the first stored script that shows harm, or null. */
-export function* tryStoredScripts(rules: RuleSources): Work<RuleVerdict | null> {
+export function* tryStoredScripts(rules: RuleSources): Job<RuleVerdict | null> {
   // A stored script tests one decision. Several rules may make up for each other, as a small quorum for votes and a
   // large one for commits do, and are left to the random search.
   if (listRuleDifferences(rules).length !== 1) return null;
@@ -37,7 +37,7 @@ export function sortByLineCount(texts: readonly string[]): string[] {
 }
 
 /** Returns the shortest stored script in which the rules break a guarantee. A test shows that Raft breaks none there. */
-function* findViolation(rules: RuleSources): Work<RuleVerdict | null> {
+function* findViolation(rules: RuleSources): Job<RuleVerdict | null> {
   const texts = [...listDemonstrationScripts(UNSAFE_SYMPTOMS), ...CUSTOM_RULE_SCRIPTS].map((source) =>
     withRules(source, rules),
   );
@@ -51,7 +51,7 @@ function* findViolation(rules: RuleSources): Work<RuleVerdict | null> {
 }
 
 /** Returns the first stored script whose question about the future gets a no, and after which only Raft recovers. */
-function* findStall(rules: RuleSources): Work<RuleVerdict | null> {
+function* findStall(rules: RuleSources): Job<RuleVerdict | null> {
   for (const source of CUSTOM_RULE_SCRIPTS) {
     const text = withRules(source, rules);
     const script = yield* compileIfValid(text);
@@ -89,7 +89,7 @@ function hasSameServers(world: World, other: World): boolean {
 }
 
 /** Ends a script at the line that first violates a guarantee, unless only checks follow that still hold. */
-function* cutAfterViolation(whole: CompiledScript): Work<RuleVerdict | null> {
+function* cutAfterViolation(whole: CompiledScript): Job<RuleVerdict | null> {
   const { spec, violations } = yield* replayScript(whole);
   const harms = violations.filter(isGuaranteeViolation);
   const violation = harms.findLast(({ step }) => step === harms[0]?.step);

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { breaksGuarantee } from '#languages/driver/model/guarantees.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -9,7 +9,7 @@ import { replaceNoOps } from './readable.ts';
 import { type RuleVerdict, SEARCHED_CLUSTER_SIZES } from './rule-verdict.ts';
 
 /** Returns the script that shows a verdict: the stored one that led to it, or one written for an unsafe run. */
-export function* writeVerdictScript(verdict: RuleVerdict): Work<ScriptedCounterexample | null> {
+export function* writeVerdictScript(verdict: RuleVerdict): Job<ScriptedCounterexample | null> {
   if ('step' in verdict && verdict.stored !== undefined) return verdict.stored;
   if (verdict.kind !== 'unsafe') return null;
   const { scenario, step, violation } = verdict;
@@ -22,7 +22,7 @@ const MAX_RUNS = 4;
 const EVENTS_PER_BATCH = 100;
 
 /** Some runs depend on what no script can say. Those of other seeds may not. */
-function* writeOtherRun(rules: RuleSources): Work<ScriptedCounterexample | null> {
+function* writeOtherRun(rules: RuleSources): Job<ScriptedCounterexample | null> {
   const base: Scenario = { raftlight: 1, servers: SEARCHED_CLUSTER_SIZES[0], rules };
   let eventsLeft = MAX_EVENTS;
 

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { isDeepEqual } from '#base/deep-equal.ts';
-import { withProgress } from '#base/work.ts';
+import { withProgress } from '#base/job.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { getCodeExercise } from '#page/store/current-run.ts';
 import { useAppState } from '#page/store/hooks.ts';
@@ -11,7 +11,7 @@ import type { AppState } from '#page/store/types.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { delay, runWork } from '#scheduler/run-work.ts';
+import { delay, runJob } from '#scheduler/run-job.ts';
 import { pickWorse } from '../model/code/finding.ts';
 import { concludeJudgement, type Judgement, type Judging, startJudgement, tryStoredRuns } from '../model/code/judge.ts';
 import { type CodeSubject, getCodeSubject } from '../model/code/subject.ts';
@@ -62,7 +62,7 @@ function publish(judgement: Judgement): void {
 
 /** Runs a part of the judging in time slices. Returns undefined if it is aborted. */
 async function runAndPublish(work: Judging, signal: AbortSignal): Promise<Judgement | undefined> {
-  const judgement = await runWork(withProgress(work, publish), { signal });
+  const judgement = await runJob(withProgress(work, publish), { signal });
   if (judgement === undefined || signal.aborted) return undefined;
 
   publish(judgement);

@@ -2,8 +2,8 @@ import { omit } from '#base/omit.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { getNextBranchId, withDetour } from '#page/store/branches/branching.ts';
-import { getCodeExercise, getSnapshotBranch } from '#page/store/current-run.ts';
-import { createInitialSnapshot, createTimeline, type ToolRun } from '#page/store/new-place.ts';
+import { getCodeExercise, getCurrentBranch } from '#page/store/current-run.ts';
+import { createInitialDocument, createTimeline, type ToolRun } from '#page/store/new-place.ts';
 import { EMPTY_PLACE } from '#page/store/place.ts';
 import { appStore, isPresentationMode } from '#page/store/store.ts';
 import type { CodeExercise, Place, ScenarioOrigin } from '#page/store/types.ts';
@@ -94,7 +94,7 @@ export function replaceRunByExample(example: Example): void {
   const { cursor } = run.fields;
 
   if (isDetour) {
-    const opened = createInitialSnapshot(scenario, source, getSearchTexts(state.language).shell, timeline);
+    const opened = createInitialDocument(scenario, source, getSearchTexts(state.language).shell, timeline);
     state.reviseRun((_, now) => withDetour(now, { ...opened, cursor }, scenario.title ?? ''), false);
   } else {
     // All runs of an exercise are examples, so it has no run of the user's to return to.
@@ -107,7 +107,7 @@ export function replaceRunByExample(example: Example): void {
 
 /** Returns the place with its current run, at its current moment, as a run of an exercise. */
 export function adoptAsExercise(place: Place, exercise: CodeExercise): Place {
-  const { actions, code } = getSnapshotBranch(place).timeline.spec;
+  const { actions, code } = getCurrentBranch(place).timeline.spec;
   const run = { branchId: place.branchId, actionCount: actions.length, code: code?.text };
   const source: ScenarioOrigin = { kind: 'custom', example: { ...run, finding: null, cause: null, exercise } };
   const branches = place.branches.map((branch) =>

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { isGuaranteeViolation } from '#languages/driver/model/guarantees.ts';
 import { compileDraft } from '#languages/script/model/compile.ts';
 import { replayScript } from '#languages/script/model/transcription/transcribe.ts';
@@ -11,7 +11,7 @@ export type ScriptSearchPlan =
   | { readonly kind: 'search'; readonly task: SearchTask }
   | { readonly kind: 'stops' | 'isBroken'; readonly line: number };
 
-export function* planScriptSearch(text: string): Work<ScriptSearchPlan> {
+export function* planScriptSearch(text: string): Job<ScriptSearchPlan> {
   const { script, problems } = yield* compileDraft(text);
   const last = script?.lines.at(-1);
   if (last?.status === 'refused') return { kind: 'stops', line: last.line };

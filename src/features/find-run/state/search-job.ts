@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { breaksGuarantee, isGuaranteeViolation } from '#languages/driver/model/guarantees.ts';
 import { createGoalChecker } from '#scenario/conditions/goal.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '#scenario/spec.ts';
@@ -22,7 +22,7 @@ const EVENTS_PER_BATCH = 100;
 export function* searchJob({
   way,
   ...task
-}: SearchTask & { readonly way: SearchStrategyName }): Work<
+}: SearchTask & { readonly way: SearchStrategyName }): Job<
   UpdateBuilder<SearchProgressReport>,
   UpdateBuilder<SearchProgressReport>
 > {

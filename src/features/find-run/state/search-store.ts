@@ -11,7 +11,7 @@ import { openRoute, toDemonstrationRoute } from '#page/store/view/route.ts';
 import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '#scheduler/background-job.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { writeFoundScript } from '../found-script.ts';
 import type { PlayedCounterexample } from '../model/played-counterexample.ts';
 import {
@@ -154,7 +154,7 @@ function endSearch(wasStopped: boolean): void {
   const controller = new AbortController();
   background().job = { stop: () => controller.abort() };
   searchSessionStore.setState({ now: { ...now, state: 'writing' } });
-  void runWork(writeFoundScript(now.task, found), { signal: controller.signal }).then((script) => {
+  void runJob(writeFoundScript(now.task, found), { signal: controller.signal }).then((script) => {
     if (script !== undefined) searchSessionStore.setState({ now: { ...now, state: 'ended', script } });
   });
 }

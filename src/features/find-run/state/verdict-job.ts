@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import type { BackgroundJob } from '#scheduler/background-job.ts';
 import type { RuleSources } from '#story/custom-rules.ts';
@@ -19,7 +19,7 @@ export type VerdictUpdate<Task = VerdictTask> = Progress<Task> & { readonly isDo
 export const verdictJob: BackgroundJob<VerdictTask, VerdictUpdate> = async function* (task) {
   if ('subject' in task) await interpreterPort.load();
 
-  const search: Work<Progress<VerdictTask>, () => Progress<VerdictTask>> = 'subject' in task
+  const search: Job<Progress<VerdictTask>, () => Progress<VerdictTask>> = 'subject' in task
     ? searchCode(task)
     : judgeRules(task.rules, task);
   for (let next = search.next(); ; next = search.next()) {

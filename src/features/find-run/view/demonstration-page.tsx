@@ -15,7 +15,7 @@ import {
   translateDemonstration,
 } from '#scenario/library/demonstrations.ts';
 import { whileBusy } from '#scheduler/busy.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { playDemonstration } from '../demonstration.ts';
 import type { ComparedRuns } from '../describe/compared-runs.ts';
 import { getSearchTexts } from '../texts/index.ts';
@@ -70,7 +70,7 @@ function usePlayedDemonstration(demonstration: Demonstration, language: string):
     const play = async (): Promise<void> => {
       // On a phone, a diff that arrived later would push the harm's picture down.
       const causeLoaded = preloadSlot('cause');
-      const result = await runWork(playDemonstration(demonstration, texts, language), { signal });
+      const result = await runJob(playDemonstration(demonstration, texts, language), { signal });
       await causeLoaded;
       if (result !== undefined && !signal.aborted) setPlayed(result);
     };

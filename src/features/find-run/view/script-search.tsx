@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback, useEffect, useEffectEvent, useLayoutEffect } from 'react';
 import { Button } from '#page/controls/button.tsx';
-import { useWork } from '#page/hooks/use-work.ts';
+import { useJob } from '#page/hooks/use-job.ts';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { explainCounterexample } from '../describe/scripted-counterexample.ts';
@@ -45,7 +45,7 @@ export default function ScriptSearch(props: Props) {
 
 function useScriptSearch(text: string): ScriptSearchPlan | null {
   const startPlanning = useCallback(() => planScriptSearch(text), [text]);
-  const plan = useWork(startPlanning, { renderSliceMs: 0, isUrgent: true });
+  const plan = useJob(startPlanning, { renderSliceMs: 0, isUrgent: true });
 
   // Before the paint, so that the plan is never shown with the session of another search.
   useLayoutEffect(() => {

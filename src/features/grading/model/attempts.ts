@@ -1,6 +1,6 @@
 import type { Compression } from '#base/compression.ts';
+import type { AsyncJob } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import type { AsyncWork } from '#base/work.ts';
 import { findLinkedStep } from '#features/build-raft/model/steps.ts';
 import { loadLinkedAttempt } from '#features/practise/model/attempt.ts';
 import type { CodeProblem } from '#languages/code/model/language/problems.ts';
@@ -40,7 +40,7 @@ export interface OpenedSubmission extends Omit<Submission, 'items'> {
 export async function* openSubmissions(
   submissions: readonly Submission[],
   compression: Compression,
-): AsyncWork<OpenedSubmission[], number> {
+): AsyncJob<OpenedSubmission[], number> {
   const all: OpenedSubmission[] = [];
   for (const submission of submissions) {
     const items: OpenedSubmission['items'][number][] = [];

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { scoreProgram } from '#features/build-raft/model/score.ts';
 import { type CodeFinding, isAtLeast } from '#features/find-run/model/code/finding.ts';
@@ -41,7 +41,7 @@ export interface TaskOutcome {
 export type Outcome = LabOutcome | TaskOutcome | { readonly kind: 'error'; readonly message: string };
 
 /** An exception affects only this attempt. */
-export function* gradeAttempt(attempt: Attempt, dueStep: number): Work<Outcome> {
+export function* gradeAttempt(attempt: Attempt, dueStep: number): Job<Outcome> {
   try {
     return attempt.kind === 'lab' ? yield* gradeProgram(attempt.code, dueStep) : yield* gradeTask(attempt);
   } catch (error) {
@@ -49,7 +49,7 @@ export function* gradeAttempt(attempt: Attempt, dueStep: number): Work<Outcome> 
   }
 }
 
-function* gradeProgram(code: string, dueStep: number): Work<LabOutcome> {
+function* gradeProgram(code: string, dueStep: number): Job<LabOutcome> {
   const { passedStep, judgement } = yield* scoreProgram(code, dueStep);
   const { deviations, warnings } = judgement.observations;
   const withLine = (deviation: ObservedDeviation): DeviationAtLine => ({
@@ -70,7 +70,7 @@ function* gradeProgram(code: string, dueStep: number): Work<LabOutcome> {
   };
 }
 
-function* gradeTask(attempt: WholeAttempt): Work<TaskOutcome> {
+function* gradeTask(attempt: WholeAttempt): Job<TaskOutcome> {
   const { verdict, timeline } = yield* judgeWholeAttempt(attempt);
   const mismatch = findMismatch(attempt.moment, timeline);
   return { kind: 'task', state: verdict.state, moveCount: verdict.acts.length, mismatch };

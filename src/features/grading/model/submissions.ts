@@ -1,7 +1,7 @@
 import { groupBy } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
+import type { AsyncJob } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import type { AsyncWork } from '#base/work.ts';
 import { type DecodedFile, decodeFileText } from '#scenario/json/json-text.ts';
 import { type ClassList, parseClassList } from './class-list.ts';
 import { type InputFile, isSystemFile, isZip, listArchive } from './files.ts';
@@ -100,7 +100,7 @@ const MAX_ARCHIVE_DEPTH = 2;
 export async function* readSubmissions(
   chosen: readonly InputFile[],
   isCanvas = false,
-): AsyncWork<Result<ClassSubmissions, InputProblem>> {
+): AsyncJob<Result<ClassSubmissions, InputProblem>> {
   if (sumSizes(chosen) > GRADING_LIMITS.totalBytes) return fail({ kind: 'tooManyBytes' });
 
   const listed = yield* expandArchives(chosen);
@@ -184,7 +184,7 @@ function sumSizes(files: readonly InputFile[]): number {
 }
 
 /** Replaces each archive by its files. The limits are checked on an archive's directory, before any of it is unpacked. */
-async function* expandArchives(chosen: readonly InputFile[]): AsyncWork<Result<ListedFile[], InputProblem>> {
+async function* expandArchives(chosen: readonly InputFile[]): AsyncJob<Result<ListedFile[], InputProblem>> {
   let files: ListedFile[] = [...chosen];
   let unpackedBytes = 0;
 

@@ -8,7 +8,7 @@ import { interpreterPort } from '#scenario/code.ts';
 import { startBackgroundJob } from '#scheduler/background-job.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import type { Outcomes } from '../describe/rows.ts';
 import { listAttempts, type OpenedSubmission, openSubmissions } from '../model/attempts.ts';
 import type { InputFile } from '../model/files.ts';
@@ -59,11 +59,11 @@ export async function gradeFiles(listing: Promise<readonly InputFile[]>): Promis
 
   try {
     const [files] = await Promise.all([listing, loadWithRetry('rest', interpreterPort.load)]);
-    const read = await runWork(readSubmissions(files, gradingStore.getState().isCanvas), { signal });
+    const read = await runJob(readSubmissions(files, gradingStore.getState().isCanvas), { signal });
     if (read?.ok === false) gradingStore.setState({ problem: read.error });
     if (read?.ok !== true) return;
 
-    const added = await runWork(openSubmissions(read.value.submissions, deflateCompression), { signal });
+    const added = await runJob(openSubmissions(read.value.submissions, deflateCompression), { signal });
     if (added === undefined) return;
 
     const { inputs = [], submissions = [], outcomes = new Map() } = gradingStore.getState().graded ?? {};

@@ -1,4 +1,4 @@
-import { withProgress } from '#base/work.ts';
+import { withProgress } from '#base/job.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import type { BackgroundJob } from '#scheduler/background-job.ts';
 import { type Attempt, gradeAttempt, type Outcome } from '../model/grade.ts';

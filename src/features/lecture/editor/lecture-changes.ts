@@ -1,7 +1,7 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { omit } from '#base/omit.ts';
 import { savedPlaylists, savedScenes, savePiece, saveScript } from '#page/store/saved-work.ts';
-import { appStore, capturePlace, openPlace, undoEffects } from '#page/store/store.ts';
+import { appStore, capturePlace, changePlace, undoEffects } from '#page/store/store.ts';
 import type { UndoStep } from '#page/store/types.ts';
 import type { Lecture, PlaylistItem } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
@@ -31,7 +31,7 @@ export function getEditedLecture(): SavedLecture | undefined {
 export function editLecture(edit: (lecture: SavedLecture) => SavedLecture, field?: string): void {
   const isTyping =
     field !== undefined && field === typing().field && appStore.getState().undoStack.at(-1) === typing().step;
-  if (!isTyping) openPlace(capturePlace());
+  if (!isTyping) changePlace({ place: capturePlace(), history: 'push' });
 
   typing().field = field;
   typing().step = appStore.getState().undoStack.at(-1);

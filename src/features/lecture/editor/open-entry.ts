@@ -11,7 +11,7 @@ import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
-import { applyPlace, appStore, isPresentationMode, openNewPlace, undoEffects } from '#page/store/store.ts';
+import { appStore, changePlace, isPresentationMode, undoEffects } from '#page/store/store.ts';
 import type { AppState, Place, ScenarioOrigin } from '#page/store/types.ts';
 import { PLAIN_PICTURE } from '#page/store/view/pane-choice.ts';
 import type { SceneItem } from '#scenario/library/playlist.ts';
@@ -78,8 +78,9 @@ export async function openEntry(lectureId: string, key?: string, amends = false)
   if (navigation.isSuperseded()) return false;
 
   if (isPresentationMode(appStore.getState())) exitPresentationMode();
-  const open = amends ? applyPlace : openNewPlace;
-  show(entry, (entry?.item.selection?.from ?? 1) - 1, () => open(place, { route: null }));
+  const open = (): void =>
+    changePlace({ place, isNew: !amends, history: amends ? 'skip' : 'push', overrides: { route: null } });
+  show(entry, (entry?.item.selection?.from ?? 1) - 1, open);
   return true;
 }
 
@@ -102,7 +103,9 @@ function followScene(entry: LectureEntry, item: SceneItem, place: Place): void {
     scriptDraft: now.scriptDraft === null ? null : (place.scenario.script?.text ?? null),
     sceneEditor: place.source.kind === 'slide' ? place.sceneEditor : now.sceneEditor,
   };
-  show(entry, getStopFinder(now).at(now.cursor) ?? 0, () => applyPlace(followed, { route: now.route }));
+  show(entry, getStopFinder(now).at(now.cursor) ?? 0, () =>
+    changePlace({ place: followed, history: 'skip', overrides: { route: now.route } }),
+  );
 }
 
 /** Makes the editor show what is stored, if it does not. */
@@ -133,7 +136,10 @@ async function followLecture(): Promise<void> {
 
   if (isSameEntry && entry?.item.id !== undefined) followScene(entry, entry.item, place);
   // With its `runId`, the place takes over the history entry, and Forward still works.
-  else show(entry, 0, () => applyPlace({ ...place, runId: now.runId }, { route: now.route }));
+  else
+    show(entry, 0, () =>
+      changePlace({ place: { ...place, runId: now.runId }, history: 'skip', overrides: { route: now.route } }),
+    );
 }
 
 /** Whether the run has changed by an edit, and not by undo, redo or a navigation. */

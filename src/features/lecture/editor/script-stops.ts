@@ -1,7 +1,7 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { splitLines } from '#languages/script/model/source-lines.ts';
-import { createInitialSnapshot } from '#page/store/new-place.ts';
+import { createInitialDocument } from '#page/store/new-place.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { appStore, currentTimeline } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -73,7 +73,7 @@ export function rewriteScript(text: string, members: Pick<Scenario, 'title'> = {
 
   // The run names its lines by number, and those have changed.
   const scenario = { ...getOpenScenario(state), ...members, script };
-  const fresh = createInitialSnapshot(scenario, state.source, getTexts(state.language).shell);
+  const fresh = createInitialDocument(scenario, state.source, getTexts(state.language).shell);
   const timeline = currentTimeline({ ...state, ...fresh });
   timeline.extendTo({ steps: state.cursor.step + 1 });
 

@@ -1,5 +1,5 @@
 import { clamp } from '#base/clamp.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { getOriginalPosition } from '#page/scene/playlist.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
@@ -8,7 +8,7 @@ import { loadScriptStops } from '#page/scene/script-stops.ts';
 import { withDetour } from '#page/store/branches/branching.ts';
 import { getCurrentRun, hasStops } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
-import { createInitialSnapshot, createTimeline } from '#page/store/new-place.ts';
+import { createInitialDocument, createTimeline } from '#page/store/new-place.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { STEPS_PER_BUDGET_CHECK } from '#page/store/playback/playhead.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
@@ -21,7 +21,7 @@ import { prepareScenario } from '#scenario/checks/check-code.ts';
 import type { ClassWhatIf } from '#scenario/library/playlist.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { validateScenario } from '#scenario/validate.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getLectureTexts } from '../texts/index.ts';
 import { getOpenWhatIf } from './open-what-if.ts';
@@ -69,7 +69,7 @@ export async function goToWhatIf(whatIf: ClassWhatIf): Promise<void> {
   state.setNotice({ kind: 'info', text: getLectureTexts(state.language).lectures.answerFirst, holds });
 }
 
-function* simulateTo(timeline: Timeline, steps: number): Work {
+function* simulateTo(timeline: Timeline, steps: number): Job {
   while (timeline.extendTo({ steps, maxSteps: STEPS_PER_BUDGET_CHECK }) > 0) yield;
 }
 
@@ -84,7 +84,7 @@ export async function openWhatIf(whatIf: ClassWhatIf, mode: 'play' | 'end'): Pro
   }
 
   const timeline = createTimeline(prepared.value);
-  await runWork(simulateTo(timeline, whatIf.endStep));
+  await runJob(simulateTo(timeline, whatIf.endStep));
   if (navigation.isSuperseded()) return;
 
   const toCursor = (wanted: number): RunCursor => {
@@ -96,7 +96,7 @@ export async function openWhatIf(whatIf: ClassWhatIf, mode: 'play' | 'end'): Pro
   const { shell, lectures } = getLectureTexts(language);
   const name = title || lectures.untitledWhatIf;
   const source = { kind: 'classWhatIf', id, title, outcome, endStep: end.step } as const;
-  const detour = createInitialSnapshot({ ...prepared.value, title: name }, source, shell, timeline);
+  const detour = createInitialDocument({ ...prepared.value, title: name }, source, shell, timeline);
   const cursor = mode === 'play' ? toCursor(whatIf.startStep) : end;
 
   reviseRun((_, now) => withDetour(now, { ...detour, cursor }, name), false);

@@ -1,7 +1,7 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { hash64 } from '#base/hash.ts';
+import type { Job } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
-import type { Work } from '#base/work.ts';
 import { toMessageRef } from '#engine/simulation/world.ts';
 import { describeWhatIfOutcome } from '#page/headline/what-if-outcome.ts';
 import { getOriginalPosition, type PlaylistPosition } from '#page/scene/playlist.ts';
@@ -22,7 +22,7 @@ import { canonicalScenario } from '#scenario/format.ts';
 import { type ClassWhatIf, getItemName, type PlaylistItem } from '#scenario/library/playlist.ts';
 import { MAX_OUTCOME_LENGTH, MAX_TITLE_LENGTH } from '#scenario/library/playlist-schema.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { getTexts } from '#texts/index.ts';
 import { getLectureName } from '../lecture-names.ts';
 import {
@@ -86,7 +86,7 @@ async function record(state: AppState): Promise<void> {
   const isKnown = latest?.spec === spec && state.cursor.step <= latest.endStep;
   if (original === null || position === null || isKnown || getOpenWhatIf(state) !== null) return;
 
-  const end = await runWork(playToOutcome(state));
+  const end = await runJob(playToOutcome(state));
   const run = toScenarioWithActions(omit(state.scenario, 'beats', 'title', 'about'), currentTimeline(end));
   // A later edit of the scene could not take a speaker's note out of this copy.
   const scenario = canonicalScenario(await discloseScenario(run, 'students'));
@@ -105,7 +105,7 @@ async function record(state: AppState): Promise<void> {
 }
 
 /** The lecturer may have left before the outcome, so this plays on in a copy of the run, as → would. */
-function* playToOutcome(state: AppState): Work<AppState> {
+function* playToOutcome(state: AppState): Job<AppState> {
   const shown = currentTimeline(state);
   const timeline = shown.branchWithActionList(shown.steps, shown.spec.actions);
   const branches = state.branches.map((branch) => (branch.id === state.branchId ? { ...branch, timeline } : branch));

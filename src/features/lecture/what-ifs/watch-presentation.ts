@@ -2,7 +2,7 @@ import { lazyModule } from '#base/lazy-module.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
-import { appStore, isAudienceWindow, isPresentationMode } from '#page/store/store.ts';
+import { appStore, isPresentationMode, isProjectorWindow } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 
@@ -13,7 +13,7 @@ const presentation = pageState(() => ({ hasWhatIfs: false }));
 
 /** The speaker's window follows the audience's, and records for both. */
 function showsClassWhatIf(state: AppState): boolean {
-  if (!isPresentationMode(state) || state.view.list === undefined || isAudienceWindow(state)) return false;
+  if (!isPresentationMode(state) || state.view.list === undefined || isProjectorWindow(state)) return false;
   return getCurrentRun(state).kind === 'whatIf';
 }
 

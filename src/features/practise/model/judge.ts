@@ -1,6 +1,6 @@
+import type { Job } from '#base/job.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import { US_PER_SECOND } from '#base/time.ts';
-import type { Work } from '#base/work.ts';
 import { type ClusterAction, type ClusterPlacedAction, isClientOrder } from '#engine/cluster/types.ts';
 import { parseCondition, type Query } from '#scenario/conditions/compile.ts';
 import { addShorthandActions, type LinkParamWarning } from '#scenario/links/handwritten-link.ts';
@@ -230,7 +230,7 @@ export function* judgeWholeAttempt({
   task,
   scenario,
   moment,
-}: WholeAttempt): Work<{ verdict: TaskVerdict; timeline: Timeline }, Timeline> {
+}: WholeAttempt): Job<{ verdict: TaskVerdict; timeline: Timeline }, Timeline> {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const { actions } = timeline.spec;
 

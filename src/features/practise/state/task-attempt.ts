@@ -3,7 +3,7 @@ import { isCourseActive } from '#page/scene/playlist.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { findNearbyCursor, type LinkGoal } from '#page/sharing/link-position.ts';
 import { seekToLinkGoal } from '#page/sharing/open-link.ts';
-import { getSnapshotBranch } from '#page/store/current-run.ts';
+import { getCurrentBranch } from '#page/store/current-run.ts';
 import type { Feature } from '#page/store/feature.ts';
 import type { LinkContext } from '#page/store/link-types.ts';
 import { createToolPlace, type ToolRun } from '#page/store/new-place.ts';
@@ -167,7 +167,7 @@ export function readTaskLink(place: Place, context: LinkContext): Place {
   if (!hasTaskSettings(place.scenario, task)) remark(texts.tasks.otherSettings);
 
   const { step, atUs } = place.cursor;
-  const offsetUs = atUs - getSnapshotBranch(place).timeline.index.atUs(step);
+  const offsetUs = atUs - getCurrentBranch(place).timeline.index.atUs(step);
   return createTaskPlace(task, read.value, step > 0 || offsetUs > 0 ? { step, offsetUs } : null, context);
 }
 

@@ -1,7 +1,7 @@
 import { usToMs } from '#base/time.ts';
 import { findTitleAtCursor } from '#page/sharing/link-moment.ts';
 import { buildScenarioLinkHash } from '#page/sharing/write-link.ts';
-import { getSnapshotBranch, type RunState } from '#page/store/current-run.ts';
+import { getCurrentBranch, type RunState } from '#page/store/current-run.ts';
 import type { Disclosed } from '#page/store/link-types.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { formatActionsShorthand } from '#scenario/links/action-shorthand.ts';
@@ -10,7 +10,7 @@ import { sortActionsByTime } from '../model/judge.ts';
 
 /** Builds the human-readable URL fragment of an attempt. Null if one of its moves has no readable form. */
 export function buildReadableTaskHash(state: RunState, name: string, until?: number): string | null {
-  const { timeline } = getSnapshotBranch(state);
+  const { timeline } = getCurrentBranch(state);
   const actions = until === undefined ? timeline.spec.actions : timeline.actionsUntil(until);
   const acts = formatActionsShorthand(
     sortActionsByTime(timeline, actions).map(scheduledActionToJson),
@@ -27,7 +27,7 @@ export async function buildTaskAttemptHash(name: string, view: LinkViewOptions, 
   if (hash === null || hasRemarks) return buildScenarioLinkHash({ ...view, task: name }, content);
 
   const { step, atUs } = state.cursor;
-  const isAtEvent = atUs === getSnapshotBranch(state).timeline.index.atUs(step);
+  const isAtEvent = atUs === getCurrentBranch(state).timeline.index.atUs(step);
   const moment = isAtEvent ? `event=${step}` : `at=${usToMs(atUs)}ms`;
   const isAtStart = step === 0 && isAtEvent;
   const hasQuery = hash.includes('?');

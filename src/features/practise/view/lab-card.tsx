@@ -9,7 +9,7 @@ import { showRuleInCode, toggleDebugger } from '#page/layout/panes.ts';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { applyPlace, appStore, capturePlace, currentTimeline } from '#page/store/store.ts';
+import { appStore, capturePlace, changePlace, currentTimeline } from '#page/store/store.ts';
 import { restorePlace, serializePlace } from '#page/store/stored-place.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
@@ -165,7 +165,7 @@ function revealBrokenRule(end: LabOutcome): void {
   const state = appStore.getState();
   const { secret: _, ...scenario }: Scenario = state.scenario;
   const place = restorePlace(serializePlace({ ...capturePlace(), scenario, source: { kind: 'lab', end } }));
-  if (place !== null) applyPlace(place);
+  if (place !== null) changePlace({ place, history: 'skip' });
   const rule = findLabBrokenRule(scenario);
   if (rule !== undefined && end !== 'gaveUp') labRulesFoundByUser.update((found) => [...new Set([...found, rule])]);
 }

@@ -6,8 +6,8 @@ import { startVerdictSearch } from '#features/find-run/state/verdict-search.ts';
 import { openScriptInEditor } from '#languages/script/page/open-compiled.ts';
 import { toggleDebugger } from '#page/layout/panes.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
-import { takeWindowSyncLead } from '#page/scene/audience.ts';
 import { isCourseActive } from '#page/scene/playlist.ts';
+import { takeWindowSyncLead } from '#page/scene/projector.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { openVariant, showVariantBeside, withRaftRules } from '#page/store/branches/variants.ts';
 import { findSettingsRefusal } from '#page/store/code-refusals.ts';
@@ -24,7 +24,7 @@ import { createWayBack, setWayBack, takeWayBack } from '#page/store/ways-back.ts
 import type { Scenario } from '#scenario/types.ts';
 import type { BackgroundJobHandle } from '#scheduler/background-job.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { EXERCISES, NAIVE_RULES } from '../model/exercises.ts';
 import { getRuleTexts } from '../texts/index.ts';
 import { getRuleEditor, type RuleEditorState, type RuleTrial } from './editor-store.ts';
@@ -187,7 +187,7 @@ function startSearch(name: CustomRuleName, trial: RuleTrial): void {
   const controller = new AbortController();
   background().job = { stop: () => controller.abort() };
   const rules = { [name]: trial.source };
-  void runWork(tryStoredScripts(rules), { signal: controller.signal }).then((known) => {
+  void runJob(tryStoredScripts(rules), { signal: controller.signal }).then((known) => {
     if (known === undefined) return;
     background().job = startVerdictSearch({ rules, seed: trial.seed, known }, (news) => receiveUpdate(trial, news));
   });
@@ -220,7 +220,7 @@ function endSearch(progress: 'stopped' | 'done'): void {
   const controller = new AbortController();
   background().job = { stop: () => controller.abort() };
   updateTrial({ progress: 'writing' });
-  void runWork(writeVerdictScript(verdict), { signal: controller.signal }).then((script) => {
+  void runJob(writeVerdictScript(verdict), { signal: controller.signal }).then((script) => {
     const trial = getEditor()?.trial;
     if (script === undefined || trial?.progress !== 'writing' || trial.source !== source) return;
     takeWindowSyncLead();

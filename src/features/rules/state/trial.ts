@@ -1,4 +1,4 @@
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import type { ScriptedCounterexample } from '#features/find-run/model/counterexample-script.ts';
 import {
   type Counterexample,

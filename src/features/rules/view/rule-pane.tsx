@@ -9,7 +9,7 @@ import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useFollowUp } from '#page/scene/follow-up.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
-import { isAudienceWindow, isPresentationMode } from '#page/store/store.ts';
+import { isPresentationMode, isProjectorWindow } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { getRuleCompletions, type ParsedRule, parseRule } from '#scenario/conditions/rule.ts';
 import { findCustomDeviation } from '#story/custom-rules.ts';
@@ -37,12 +37,12 @@ export default function RulePane() {
   const { rules } = useFeatureTexts(getRuleTexts);
   const editor = useAppStateShallow(getRuleEditor);
   const isLecture = useAppState(isPresentationMode);
-  const isAudience = useAppState(isAudienceWindow);
+  const isProjector = useAppState(isProjectorWindow);
   if (editor === undefined) return null;
   if (!isLecture || editor.layout === 'full')
-    return <Editor key={editor.name} editor={editor} isAudience={isAudience} />;
+    return <Editor key={editor.name} editor={editor} isProjector={isProjector} />;
   return (
-    !isAudience && (
+    !isProjector && (
       <div className="rule-bar">
         <Button variant="secondary" onClick={showFullEditor}>
           {rules.backToRule}
@@ -92,7 +92,7 @@ function useAskedRule({ name, layout }: RuleEditorState, wrong: RuleInputs | nul
 const HELP_TOPICS = ['hint', 'raft'] as const;
 type HelpTopic = (typeof HELP_TOPICS)[number];
 
-function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; readonly isAudience: boolean }) {
+function Editor({ editor, isProjector }: { readonly editor: RuleEditorState; readonly isProjector: boolean }) {
   const texts = useFeatureTexts(getRuleTexts);
   const { rules } = texts;
   const { name, isExercise, layout, trial } = editor;
@@ -116,7 +116,7 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
       className={`pane rule-pane ${layout === 'full' ? 'rule-full' : 'side-pane'}`}
       aria-label={rules.title}
       data-story={hasStory}
-      data-audience={isAudience}
+      data-projector={isProjector}
     >
       <EditorHeader editor={editor} fieldId={id} />
       <RuleForm id={id} editor={editor} asked={asked}>

@@ -1,5 +1,5 @@
 import { hasEntry } from '#analysis/logs/entry-copies.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { World } from '#engine/cluster/types.ts';
 import type { WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
@@ -13,7 +13,7 @@ export function* findLastChanges(
   timeline: Timeline,
   step: number,
   conditions: readonly WhyNotCondition[],
-): Work<ReadonlyMap<WhyNotCondition, number>> {
+): Job<ReadonlyMap<WhyNotCondition, number>> {
   const now = new ClusterView(timeline.spec, timeline.worldAt(step));
   const unresolved = new Set(conditions.filter((condition) => readFact(now, condition) !== undefined));
   const lastChanges = new Map<WhyNotCondition, number>();

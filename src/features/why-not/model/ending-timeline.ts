@@ -1,4 +1,4 @@
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import type { Ending } from '#languages/driver/model/fate-types.ts';
 import { createStatementLine, playLines } from '#languages/driver/model/play.ts';
 import type { Timeline } from '#timeline/timeline.ts';

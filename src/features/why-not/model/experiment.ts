@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterSpec } from '#engine/cluster/types.ts';
 import type { Intervention } from './factors.ts';
@@ -12,13 +12,13 @@ const MAX_SET_SIZE = 3;
 const MAX_SETS_BY_SIZE = [0, 8, 3, 3];
 /** Every change also changes the luck, so a set has to help with each of this many seeds. */
 const SEEDS = 3;
-/** A set helps if it leaves at most this share of the trouble, and removes at least `MIN_RELIEF`. */
+/** A set helps if it leaves at most this share of the severity, and removes at least `MIN_RELIEF`. */
 const MAX_REMAINING_SHARE = 0.6;
 const MIN_RELIEF = 0.1;
 
 interface TrialResult {
   /** From 0 for a run in which all is well, to 1. */
-  readonly trouble: number;
+  readonly outageSeverity: number;
   readonly events: number;
 }
 
@@ -27,7 +27,7 @@ export interface ExperimentSetup {
   readonly steady: TrialStartState;
   /** Set if `steady` is not the moment of the question, but this earlier one. */
   readonly onsetUs?: number;
-  readonly measure: (start: TrialStartState) => Work<TrialResult>;
+  readonly measure: (start: TrialStartState) => Job<TrialResult>;
   /** A replay with other settings has other requests and entries, and so says nothing about one of this run. */
   readonly isAboutOneEvent?: true;
   readonly undoings: readonly Intervention[];
@@ -35,7 +35,7 @@ export interface ExperimentSetup {
   /** Tried only if nothing else helps. */
   readonly lastResorts: readonly Intervention[];
   /** Replays another scenario up to this moment, and returns its steady state. Null if the run cannot be varied. */
-  readonly replay: ((rewrite: SpecRewrite) => Work<Replay>) | null;
+  readonly replay: ((rewrite: SpecRewrite) => Job<Replay>) | null;
   readonly pastActions: readonly Intervention[];
 }
 
@@ -51,7 +51,7 @@ export function* replayUntil(
   spec: ClusterSpec,
   untilUs: number,
   toSteady: (start: TrialStartState) => TrialStartState,
-): Work<Replay> {
+): Job<Replay> {
   const run = openClusterRun(spec);
   while (untilUs >= 0 && run.advance(untilUs)) {
     if (run.step >= MAX_TRIAL_STEPS) return { steady: null, events: run.step };
@@ -88,7 +88,7 @@ export class Experiment {
   /** Whether the outage ends by itself with other random values, so that no intervention can be credited. */
   isChance = false;
   private readonly setup: ExperimentSetup;
-  /** The trouble without an intervention, for each seed. */
+  /** The severity without an intervention, for each seed. */
   private readonly controls: number[] = [];
 
   constructor(setup: ExperimentSetup) {
@@ -119,11 +119,11 @@ export class Experiment {
     return Math.min(1, Math.max(this.trials / EXPERIMENT_BUDGET.trials, this.events / EXPERIMENT_BUDGET.events));
   }
 
-  /** `minTrouble` is the least trouble that counts as an outage. */
-  *search(minTrouble: number): Work {
+  /** `minSeverity` is the least severity that counts as an outage. */
+  *search(minSeverity: number): Job {
     const { steady, undoings, nudges, lastResorts } = this.setup;
     for (let seed = 0; seed < SEEDS; seed++) this.controls.push(yield* this.measure(steady, seed));
-    this.isChance = 2 * this.controls.filter((trouble) => trouble >= minTrouble).length < SEEDS;
+    this.isChance = 2 * this.controls.filter((outageSeverity) => outageSeverity >= minSeverity).length < SEEDS;
     if (this.isChance) return;
     yield* this.trySets(listSubsets(undoings, 1));
     if (this.sets.length === 0) yield* this.combineUndoings();
@@ -134,7 +134,7 @@ export class Experiment {
   }
 
   /** If undoing everything helps, leaving out one at a time finds a small set long before all triples are tried. */
-  private *combineUndoings(): Work {
+  private *combineUndoings(): Job {
     const { undoings } = this.setup;
     const needed = undoings.length > 2 && (yield* this.helps(undoings)) ? yield* this.minimize(undoings) : [];
     const isOther = (set: readonly Intervention[]): boolean =>
@@ -147,7 +147,7 @@ export class Experiment {
     if (this.sets.length === 0) this.largeSet = needed;
   }
 
-  private *minimize(all: readonly Intervention[]): Work<readonly Intervention[]> {
+  private *minimize(all: readonly Intervention[]): Job<readonly Intervention[]> {
     let needed = all;
     for (const member of all.toReversed()) {
       const others = needed.filter((other) => other !== member);
@@ -157,7 +157,7 @@ export class Experiment {
   }
 
   /** Some factors do lasting harm to the state, so that only a run that never had them shows their effect. */
-  private *rewriteHistory(): Work {
+  private *rewriteHistory(): Job {
     const { pastActions, undoings, isAboutOneEvent } = this.setup;
     const found = [...this.sets.flatMap(({ members }) => members), ...this.largeSet];
     const isRule = ({ factor }: Intervention): boolean => factor.kind === 'custom' || factor.kind === 'broken';
@@ -175,7 +175,7 @@ export class Experiment {
   }
 
   /** Another history may elect another leader, whom a known cause does not hit. That is luck, and no second cause. */
-  private *helpsWithOtherHistories(rewrite: SpecRewrite): Work<boolean> {
+  private *helpsWithOtherHistories(rewrite: SpecRewrite): Job<boolean> {
     for (let seed = 1; seed < SEEDS; seed++) {
       const control = yield* this.replay((spec) => spec, seed);
       const changed = yield* this.replay(rewrite, seed);
@@ -186,7 +186,7 @@ export class Experiment {
     return true;
   }
 
-  private *replay(rewrite: SpecRewrite, seedOffset: number): Work<TrialStartState | null> {
+  private *replay(rewrite: SpecRewrite, seedOffset: number): Job<TrialStartState | null> {
     if (this.spent === 1 || this.setup.replay === null) return null;
     const { steady, events } = yield* this.setup.replay((spec) => ({ ...rewrite(spec), seed: spec.seed + seedOffset }));
     this.events += events;
@@ -196,7 +196,7 @@ export class Experiment {
   private *trySets(
     candidates: Iterable<readonly Intervention[]>,
     isWanted: (set: readonly Intervention[]) => boolean = () => true,
-  ): Work {
+  ): Job {
     for (const members of candidates) {
       const found = this.sets.filter((set) => set.members.length === members.length);
       if (this.spent === 1 || found.length >= (MAX_SETS_BY_SIZE[members.length] ?? 0)) return;
@@ -207,29 +207,32 @@ export class Experiment {
     }
   }
 
-  private *helps(members: readonly Intervention[]): Work<boolean> {
+  private *helps(members: readonly Intervention[]): Job<boolean> {
     if (this.spent === 1) return false;
     if (members.length > 1) this.combinations++;
     return yield* this.isRelieved(members.reduce((start, { apply }) => apply(start), this.setup.steady));
   }
 
-  /** The most trouble that a helping set may leave. */
+  /** The highest severity that a helping set may leave. */
   private get limit(): number {
-    const control = this.controls.reduce((sum, trouble) => sum + trouble) / SEEDS;
+    const control = this.controls.reduce((sum, outageSeverity) => sum + outageSeverity) / SEEDS;
     return Math.min(MAX_REMAINING_SHARE * control, control - MIN_RELIEF);
   }
 
-  private *isRelieved(start: TrialStartState): Work<boolean> {
+  private *isRelieved(start: TrialStartState): Job<boolean> {
     for (let seed = 0; seed < SEEDS; seed++) if ((yield* this.measure(start, seed)) > this.limit) return false;
     return true;
   }
 
-  private *measure({ spec, world }: TrialStartState, seedOffset: number): Work<number> {
+  private *measure({ spec, world }: TrialStartState, seedOffset: number): Job<number> {
     yield;
-    const { trouble, events } = yield* this.setup.measure({ spec: { ...spec, seed: spec.seed + seedOffset }, world });
+    const { outageSeverity, events } = yield* this.setup.measure({
+      spec: { ...spec, seed: spec.seed + seedOffset },
+      world,
+    });
     this.trials++;
     this.events += events;
-    return trouble;
+    return outageSeverity;
   }
 }
 

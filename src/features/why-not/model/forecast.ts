@@ -2,8 +2,8 @@ import { hasEntry } from '#analysis/logs/entry-copies.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { getLeadershipStatus } from '#analysis/preconditions/stall.ts';
 import { clamp } from '#base/clamp.ts';
+import type { Job } from '#base/job.ts';
 import { US_PER_SECOND } from '#base/time.ts';
-import type { Work } from '#base/work.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import type { ClusterSpec, World } from '#engine/cluster/types.ts';
 import { findEntryFateAt } from '#languages/driver/model/entry-fate.ts';
@@ -23,7 +23,7 @@ import {
 } from './future.ts';
 import { type EndedLeadership, type RunHistory, replayHistory } from './history.ts';
 import type { Obstacle } from './obstacle.ts';
-import { isServing, MIN_REPRODUCED_TROUBLE, setUpCommandExperiment, setUpDowntimeExperiment } from './onset.ts';
+import { isServing, MIN_REPRODUCED_SEVERITY, setUpCommandExperiment, setUpDowntimeExperiment } from './onset.ts';
 import type { PastOutage } from './past-outage.ts';
 import { Planner, type PlanStep } from './plan.ts';
 import { type ObservedLeaderTenure, RunObservation } from './run-observation.ts';
@@ -33,7 +33,7 @@ import {
   hasEnoughCommands,
   isWrite,
   LONG_WAIT_US,
-  MIN_OUTAGE_TROUBLE,
+  MIN_OUTAGE_SEVERITY,
   measureService,
   repeatAsProbe,
   type ServiceReport,
@@ -114,7 +114,7 @@ export class WhyNotForecast {
   causes: readonly OutageCause[] = [];
   isComplete = false;
   /** Fills in the fields above. */
-  readonly work: Work;
+  readonly work: Job;
   /** The moment of the question, and the state from which trials start. They differ within a script. */
   private readonly asked: TrialStartState;
   private readonly now: TrialStartState;
@@ -144,7 +144,7 @@ export class WhyNotForecast {
     return question.kind !== 'anyLeader' && measuresService;
   }
 
-  private *compute(): Work {
+  private *compute(): Job {
     const { now, question } = this;
     yield;
     // The other trials wait for any leader, which says nothing about one vote or candidacy.
@@ -164,7 +164,7 @@ export class WhyNotForecast {
     this.isComplete = true;
   }
 
-  private *findPlan(): Work {
+  private *findPlan(): Job {
     const { now, question, atUs, asked } = this;
     const { happened, conditions } = answerWhyNotQuestion(now.spec, now.world, question);
     if (happened) return;
@@ -184,7 +184,7 @@ export class WhyNotForecast {
     for (const [key, step] of steps) if (yield* this.isUseful(step, plan, planner)) this.usefulSteps.add(key);
   }
 
-  private *isUseful(step: ConditionRemedy, plan: readonly PlanStep[], planner: Planner): Work<boolean> {
+  private *isUseful(step: ConditionRemedy, plan: readonly PlanStep[], planner: Planner): Job<boolean> {
     if (step.kind === 'act') return yield* planner.canBeginWith(step.actions, plan.length);
     // One delivery is only a part of a step.
     if (step.kind === 'message')
@@ -198,7 +198,7 @@ export class WhyNotForecast {
   }
 
   /** No repair commits an entry that the leader lacks, so its future depends on who leads next. */
-  private *findFate(): Work {
+  private *findFate(): Job {
     const { question, waiting } = this;
     const { spec, world } = this.now;
     if (question.kind !== 'commit' || waiting !== null || spec.recorded !== undefined) return;
@@ -206,7 +206,7 @@ export class WhyNotForecast {
     this.fate = yield* findEntryFateAt({ spec, world, committed: null }, question, false);
   }
 
-  private *lookBack(): Work {
+  private *lookBack(): Job {
     const { spec, world } = this.now;
     this.history = yield* replayHistory(this.asked);
     if (this.history === null) return;
@@ -221,7 +221,7 @@ export class WhyNotForecast {
     if (world.nowUs - heardUs > spec.electionTimeout.lowUs) this.leaderSilentSinceUs = heardUs;
   }
 
-  private *forecastWaiting(): Work {
+  private *forecastWaiting(): Job {
     const { now, question } = this;
     const { waiting, endUs } = yield* predictOutcome(now, question);
     this.waiting = waiting;
@@ -231,7 +231,7 @@ export class WhyNotForecast {
       this.isPrevented = (yield* predictOutcome(toSteadyState(now, endUs), question)).waiting !== null;
   }
 
-  private *findCauses(): Work {
+  private *findCauses(): Job {
     const { now, question, waiting } = this;
     const waitUs = waiting === null ? Infinity : waiting.atUs - now.world.nowUs;
     const unitUs = chooseUnitUs(now.spec, waitUs);
@@ -284,13 +284,13 @@ export class WhyNotForecast {
     service: ServiceReport,
     unitUs: number,
     mayProbe: boolean,
-  ): Work {
+  ): Job {
     const { now } = this;
     const { steady } = setup;
-    if (service.trouble >= MIN_OUTAGE_TROUBLE) {
+    if (service.outageSeverity >= MIN_OUTAGE_SEVERITY) {
       this.outage = service;
       const measure = createServiceMeasure(unitUs, mayProbe);
-      const experiment = yield* this.runExperiment({ ...setup, measure }, MIN_OUTAGE_TROUBLE);
+      const experiment = yield* this.runExperiment({ ...setup, measure }, MIN_OUTAGE_SEVERITY);
       if (!experiment.isChance) this.causes = listCauses(now, steady, service, experiment);
       if (this.causes.some(({ key }) => key !== 'unexplained')) return;
     }
@@ -302,7 +302,7 @@ export class WhyNotForecast {
   }
 
   /** Explains a long time without service that ends by itself, or else commands that the trials above would serve. */
-  private *searchFromOnset(steady: TrialStartState, unitUs: number): Work<Experiment | null> {
+  private *searchFromOnset(steady: TrialStartState, unitUs: number): Job<Experiment | null> {
     const { now } = this;
     const { nowUs } = now.world;
     const isDown = !(yield* isServing(steady));
@@ -318,16 +318,16 @@ export class WhyNotForecast {
   }
 
   /** Returns the experiment if it finds something. */
-  private *tryExperiment(setup: ExperimentSetup | null): Work<Experiment | null> {
+  private *tryExperiment(setup: ExperimentSetup | null): Job<Experiment | null> {
     if (setup === null) return null;
-    const experiment = yield* this.runExperiment(setup, MIN_REPRODUCED_TROUBLE);
+    const experiment = yield* this.runExperiment(setup, MIN_REPRODUCED_SEVERITY);
     return experiment.hasFound ? experiment : null;
   }
 
-  private *runExperiment(setup: ExperimentSetup, minTrouble: number): Work<Experiment> {
+  private *runExperiment(setup: ExperimentSetup, minSeverity: number): Job<Experiment> {
     const experiment = new Experiment(setup);
     this.experiment = experiment;
-    for (const _ of experiment.search(minTrouble)) {
+    for (const _ of experiment.search(minSeverity)) {
       yield* this.tryForGoal(experiment, setup.steady);
       yield;
     }
@@ -336,7 +336,7 @@ export class WhyNotForecast {
   }
 
   /** A remedy can end the outage by electing a server that overwrites the very entry that was asked about. */
-  private *tryForGoal({ helping }: Experiment, steady: TrialStartState): Work {
+  private *tryForGoal({ helping }: Experiment, steady: TrialStartState): Job {
     const { now, question, reachesGoal, atUs } = this;
     if (!isEntryOrClientQuestion(question) || this.horizonUs === null) return;
 
@@ -348,8 +348,8 @@ export class WhyNotForecast {
       const actions = listSetActions(set);
       const start =
         actions === null ? members.reduce((state, { apply }) => apply(state), steady) : branchWith(now, actions, atUs);
-      const { trouble } = yield* createGoalMeasure(question, getHorizonUs(now.spec))(start);
-      reachesGoal.set(members, trouble === 0);
+      const { outageSeverity } = yield* createGoalMeasure(question, getHorizonUs(now.spec))(start);
+      reachesGoal.set(members, outageSeverity === 0);
     }
   }
 }
@@ -396,29 +396,26 @@ function withFailingCommands(
 }
 
 /** Probes make the logs differ, and that can end a rivalry which would go on in an idle cluster. */
-function* measureBaseline(
-  steady: TrialStartState,
-  unitUs: number,
-): Work<{ service: ServiceReport; mayProbe: boolean }> {
+function* measureBaseline(steady: TrialStartState, unitUs: number): Job<{ service: ServiceReport; mayProbe: boolean }> {
   const probed = yield* measureService(steady, unitUs);
-  if (probed.trouble >= MIN_OUTAGE_TROUBLE) return { service: probed, mayProbe: true };
+  if (probed.outageSeverity >= MIN_OUTAGE_SEVERITY) return { service: probed, mayProbe: true };
   return { service: yield* measureService(steady, unitUs, false), mayProbe: false };
 }
 
 function createServiceMeasure(unitUs: number, mayProbe: boolean): ExperimentSetup['measure'] {
   return function* (start) {
-    const { trouble, isCutShort, observation } = yield* measureService(start, unitUs, mayProbe);
+    const { outageSeverity, isCutShort, observation } = yield* measureService(start, unitUs, mayProbe);
     // A trial that was too busy to judge any command has not shown that anything helps.
-    return { trouble: isCutShort ? 1 : trouble, events: observation.events };
+    return { outageSeverity: isCutShort ? 1 : outageSeverity, events: observation.events };
   };
 }
 
 function createGoalMeasure(question: EntryOrClientQuestion, forUs: number): ExperimentSetup['measure'] {
   return function* (start) {
-    if (answerWhyNotQuestion(start.spec, start.world, question).happened) return { trouble: 0, events: 0 };
+    if (answerWhyNotQuestion(start.spec, start.world, question).happened) return { outageSeverity: 0, events: 0 };
     const { reached, world } = yield* simulateUntilGoal(start, question, forUs);
     const succeeds = reached !== null && (reached.outcome ?? 'ok') === 'ok';
-    return { trouble: succeeds ? 0 : 1, events: world.step - start.world.step };
+    return { outageSeverity: succeeds ? 0 : 1, events: world.step - start.world.step };
   };
 }
 
@@ -426,7 +423,7 @@ function createGoalMeasure(question: EntryOrClientQuestion, forUs: number): Expe
 function* predictOutcome(
   start: TrialStartState,
   question: WhyNotQuestion,
-): Work<{ waiting: PredictedOutcome | null; endUs: number }> {
+): Job<{ waiting: PredictedOutcome | null; endUs: number }> {
   const { spec, world } = start;
   const timeoutUs = spec.electionTimeout.highUs;
   const forUs = getHorizonUs(spec);

@@ -1,6 +1,6 @@
 import { hasEntry } from '#analysis/logs/entry-copies.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { ClusterRun, FinishedOperation, World } from '#engine/cluster/types.ts';
@@ -46,7 +46,7 @@ export function* simulateUntilGoal(
   { spec, world }: TrialStartState,
   question: EntryOrClientQuestion,
   forUs: number,
-): Work<TrialOutcome> {
+): Job<TrialOutcome> {
   const run = openClusterRun(spec, world);
   const reaches = createReachTest(question, world);
   let isPlanned = false;

@@ -1,5 +1,5 @@
+import type { Job } from '#base/job.ts';
 import type { TaggedUnion } from '#base/variants.ts';
-import type { Work } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterRun, ClusterSpec, World } from '#engine/cluster/types.ts';
 import { StepKind } from '#engine/simulation/simulation-core.ts';
@@ -47,7 +47,7 @@ type Ending = TaggedUnion<
 const CHECKPOINT_GROWTH = 1.5;
 
 /** Replays the run up to its moment. Null if that takes more steps than a trial may. */
-export function* replayHistory({ spec, world }: TrialStartState): Work<RunHistory | null> {
+export function* replayHistory({ spec, world }: TrialStartState): Job<RunHistory | null> {
   if (world.step > MAX_TRIAL_STEPS) return null;
 
   const timesUs = [-1];

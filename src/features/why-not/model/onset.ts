@@ -1,5 +1,5 @@
 import { clamp } from '#base/clamp.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { ClusterPlacedAction } from '#engine/cluster/types.ts';
 import { INITIAL_PLAN_PROGRESS } from '#engine/simulation/world.ts';
 import { type ExperimentSetup, replayUntil } from './experiment.ts';
@@ -39,19 +39,19 @@ export interface OnsetEvidence {
   readonly isLasting: boolean;
 }
 
-/** The least trouble with which a trial counts as having the same outage. */
-export const MIN_REPRODUCED_TROUBLE = 0.5;
+/** The least severity with which a trial counts as having the same outage. */
+export const MIN_REPRODUCED_SEVERITY = 0.5;
 
 const PROBE_INTERVAL_US = DEFAULT_UNIT_US / 4;
 
 /** Whether a write that is sent to the leader at this moment succeeds soon. */
-export function* isServing(start: TrialStartState): Work<boolean> {
+export function* isServing(start: TrialStartState): Job<boolean> {
   const { commands } = yield* probe(start, start.world.nowUs);
   return commands.every(({ isServed }) => isServed);
 }
 
 /** Sets up an experiment on how long the cluster takes no writes. Null if that is an ordinary time. */
-export function* setUpDowntimeExperiment(evidence: OnsetEvidence): Work<ExperimentSetup | null> {
+export function* setUpDowntimeExperiment(evidence: OnsetEvidence): Job<ExperimentSetup | null> {
   const { now, history, untilUs, isLasting } = evidence;
   let onset: Checkpoint | undefined;
   for (onset of history.checkpoints) if (yield* isServing(resumeAt(onset, evidence))) break;
@@ -76,7 +76,7 @@ export function* setUpDowntimeExperiment(evidence: OnsetEvidence): Work<Experime
     const failed = trial.commands.filter(({ atUs, isServed }) => !isServed && atUs >= first.atUs).length;
     // The time of one ordinary election is no trouble.
     const share = (failed * PROBE_INTERVAL_US - DEFAULT_UNIT_US) / (downtimeUs - DEFAULT_UNIT_US);
-    return { trouble: trial.isCutShort ? 1 : clamp(share, 0, 1), events: trial.events };
+    return { outageSeverity: trial.isCutShort ? 1 : clamp(share, 0, 1), events: trial.events };
   });
 }
 
@@ -95,12 +95,12 @@ export function setUpCommandExperiment(
     const { commands, events, isCutShort } = yield* playUntil(start, nowUs);
     const asked = commands.filter(isAsked);
     const failed = asked.filter(({ isServed }) => !isServed).length;
-    return { trouble: isCutShort || asked.length === 0 ? 1 : failed / asked.length, events };
+    return { outageSeverity: isCutShort || asked.length === 0 ? 1 : failed / asked.length, events };
   });
 }
 
 /** What is said of these factors holds for the whole run. Any other one is worded as being in force. */
-const TIMELESS: readonly Factor['kind'][] = ['scriptedTimeouts', 'recurring', 'load', 'clientTarget'];
+const WHOLE_RUN_FACTORS: readonly Factor['kind'][] = ['scriptedTimeouts', 'recurring', 'load', 'clientTarget'];
 
 function setUpFrom(latest: Checkpoint, evidence: OnsetEvidence, measure: ExperimentSetup['measure']): ExperimentSetup {
   const { now, history } = evidence;
@@ -108,7 +108,7 @@ function setUpFrom(latest: Checkpoint, evidence: OnsetEvidence, measure: Experim
     JSON.stringify(factor),
   );
   const isCurrent = ({ factor }: Intervention): boolean =>
-    TIMELESS.includes(factor.kind) || inForce.includes(JSON.stringify(factor));
+    WHOLE_RUN_FACTORS.includes(factor.kind) || inForce.includes(JSON.stringify(factor));
 
   // A fault that is over is named by the action that began it, so the trials have to start before that action.
   const isBeforePastFaults = ({ atUs, world }: Checkpoint): boolean =>
@@ -151,7 +151,7 @@ interface PlayedCommands {
 }
 
 /** Plays on until the commands up to `lastUs` have had their time. */
-function* playUntil(start: TrialStartState, lastUs: number): Work<PlayedCommands> {
+function* playUntil(start: TrialStartState, lastUs: number): Job<PlayedCommands> {
   const endUs = Math.ceil(lastUs) + LONG_WAIT_US;
   const observation = yield* RunObservation.observe(start, endUs - start.world.nowUs);
   const { events } = observation;
@@ -159,7 +159,7 @@ function* playUntil(start: TrialStartState, lastUs: number): Work<PlayedCommands
 }
 
 /** Returns what becomes of probes that are sent from now until `lastUs`. */
-function* probe(start: TrialStartState, lastUs: number): Work<PlayedCommands> {
+function* probe(start: TrialStartState, lastUs: number): Job<PlayedCommands> {
   const place = { atUs: start.world.nowUs, repeat: { everyUs: PROBE_INTERVAL_US, untilUs: lastUs } };
   const { client, ...probed } = withProbeClient(start, (action) => ({ place, action }));
   const played = yield* playUntil(probed, lastUs);

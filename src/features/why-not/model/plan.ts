@@ -1,7 +1,7 @@
 import { hasEntry } from '#analysis/logs/entry-copies.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { ClusterAction, World } from '#engine/cluster/types.ts';
@@ -51,7 +51,7 @@ export class Planner {
   }
 
   /** Returns the steps in order, or null if no trial run has reached the goal. */
-  *findPlan(): Work<readonly PlanStep[] | null> {
+  *findPlan(): Job<readonly PlanStep[] | null> {
     let best = yield* this.search(this.root, MAX_MOVES);
 
     // Leave out each repair that the goal does not need.
@@ -65,13 +65,13 @@ export class Planner {
   }
 
   /** Whether the goal can be reached within `maxMoves` clicks, if the first takes these actions. */
-  *canBeginWith(actions: readonly ClusterAction[], maxMoves: number): Work<boolean> {
+  *canBeginWith(actions: readonly ClusterAction[], maxMoves: number): Job<boolean> {
     const first = yield* this.take(this.root, { kind: 'other', actions });
     return (yield* this.search(first, maxMoves)) !== null;
   }
 
   /** Returns what is still in the way when every fault has been repaired and the cluster has had time to recover. */
-  *findRemainingObstacle(): Work<Obstacle | null> {
+  *findRemainingObstacle(): Job<Obstacle | null> {
     if (this.repairs.length === 0) return null;
 
     const repaired = yield* this.take(this.root, toRepairMove(this.repairs));
@@ -81,7 +81,7 @@ export class Planner {
     return obstacle?.isLasting === true ? obstacle : null;
   }
 
-  private *search(from: Node, maxMoves: number): Work<Node | null> {
+  private *search(from: Node, maxMoves: number): Job<Node | null> {
     if (from.isReached) return from;
     const limit = this.events + SEARCH_BUDGET;
 
@@ -127,7 +127,7 @@ export class Planner {
     return isQueued || client?.pending.get(question.request) !== undefined;
   }
 
-  private *take(node: Node, move: Move): Work<Node> {
+  private *take(node: Node, move: Move): Job<Node> {
     yield;
     this.events += EVENTS_PER_MOVE;
     const moves = [...node.moves, move];
@@ -145,7 +145,7 @@ export class Planner {
   }
 
   /** Ends early if the goal is reached. */
-  private *wait(node: Node, forUs: number): Work<Node> {
+  private *wait(node: Node, forUs: number): Job<Node> {
     const run = openClusterRun(node.spec, node.world);
     const reaches = createReachTest(this.question, node.world);
     let untilUs = node.atUs + forUs;

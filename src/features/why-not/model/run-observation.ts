@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import {
   type ClusterAction,
@@ -96,7 +96,7 @@ export class RunObservation {
     for (const host of world.hosts) this.onHostChanged(host, null);
   }
 
-  static *observe(start: TrialStartState, forUs: number): Work<RunObservation> {
+  static *observe(start: TrialStartState, forUs: number): Job<RunObservation> {
     const observation = new RunObservation(start);
     yield* observation.advanceUntil(start.world.nowUs + forUs, () => false);
     return observation;
@@ -126,13 +126,13 @@ export class RunObservation {
   }
 
   /** Advances until a majority has responded to some leader, or until the given time. */
-  *awaitLeader(untilUs: number): Work {
+  *awaitLeader(untilUs: number): Job {
     const isFound = () => [...this.leading.values()].some(({ rounds }) => rounds.length > 0);
     if (this.firstFollowedLeader === null) yield* this.advanceUntil(untilUs, isFound);
   }
 
   /** Advances until the given time or until `isEnough` is true, or up to the step limit. */
-  private *advanceUntil(untilUs: number, isEnough: () => boolean): Work {
+  private *advanceUntil(untilUs: number, isEnough: () => boolean): Job {
     const { run } = this;
     for (let steps = 0; steps < MAX_TRIAL_STEPS; steps++) {
       if (steps % TRIAL_STEPS_PER_SLICE === 0) yield;

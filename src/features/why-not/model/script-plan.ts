@@ -1,7 +1,7 @@
 import { hasEntry } from '#analysis/logs/entry-copies.ts';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { ScriptDriver } from '#languages/driver/model/driver.ts';
 import { playsAll } from '#languages/driver/model/procedures/advice.ts';
 import { startDriver } from '#languages/driver/model/start.ts';
@@ -22,7 +22,7 @@ interface Node {
  * Searches for the fewest lines after which the event in question has happened. A line is no timed action: it decides
  * which messages arrive. So the plan for a script is tried as lines.
  */
-export function* findScriptPlan(start: TrialStartState, question: WhyNotQuestion): Work<readonly PlanStep[] | null> {
+export function* findScriptPlan(start: TrialStartState, question: WhyNotQuestion): Job<readonly PlanStep[] | null> {
   const queue: Node[] = [{ driver: startDriver(start), lines: [] }];
   let trials = 0;
 

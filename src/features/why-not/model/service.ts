@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import {
   type ClusterAction,
   type ClusterPlacedAction,
@@ -43,18 +43,18 @@ export interface ServiceReport {
   /** How often a leader lost its role without an action. */
   readonly depositions: number;
   /** From 0 to 1: the share of failures for the client that is served worst, plus a penalty for each deposition. */
-  readonly trouble: number;
+  readonly outageSeverity: number;
   /** Whether the trial hit its step limit before any command could be judged. */
   readonly isCutShort: boolean;
   readonly observation: RunObservation;
 }
 
 /** Three depositions in one trial are an outage, even if retries hide them from the clients. */
-const TROUBLE_PER_DEPOSITION = 0.05;
-export const MIN_OUTAGE_TROUBLE = 0.15;
+const SEVERITY_PER_DEPOSITION = 0.05;
+export const MIN_OUTAGE_SEVERITY = 0.15;
 
 /** Plays a steady state and reports what its clients get. Without enough writes, an extra client sends probes. */
-export function* measureService(steady: TrialStartState, unitUs: number, mayProbe = true): Work<ServiceReport> {
+export function* measureService(steady: TrialStartState, unitUs: number, mayProbe = true): Job<ServiceReport> {
   const { nowUs } = steady.world;
   const observation = yield* RunObservation.observe(
     mayProbe ? withProbes(steady, unitUs) : steady,
@@ -76,7 +76,7 @@ export function* measureService(steady: TrialStartState, unitUs: number, mayProb
     sent: judged.length,
     failed: failures.length,
     depositions,
-    trouble: Math.min(1, getWorstFailureShare(judged, failures) + TROUBLE_PER_DEPOSITION * depositions),
+    outageSeverity: Math.min(1, getWorstFailureShare(judged, failures) + SEVERITY_PER_DEPOSITION * depositions),
     isCutShort: lastUs < nowUs + (GRACE_UNITS + 1) * unitUs,
     observation,
   };

@@ -5,7 +5,7 @@ import type { Ending, EntryEndings } from '#languages/driver/model/fate-types.ts
 import { observeMoment } from '#languages/driver/model/observed-moment.ts';
 import { describeEntryFate } from '#languages/script/describe/entry-fate.ts';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
-import { useWork } from '#page/hooks/use-work.ts';
+import { useJob } from '#page/hooks/use-job.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { describeFirstViolation } from '../describe/first-violation.ts';
@@ -26,7 +26,7 @@ export function FateAnswer({ entry }: { readonly entry: EntryId }) {
     () => findEntryFateAt(observeMoment(timeline, step), entry, violation !== undefined),
     [timeline, step, entry, violation],
   );
-  const fate = useWork(search);
+  const fate = useJob(search);
   const sentences = fate === null ? [texts.whyAnswers.fate.trying] : describeEntryFate(fate, context);
   if (violation !== undefined) sentences.unshift(describeFirstViolation(violation, context));
 

@@ -11,7 +11,7 @@ import {
 import { findMessageInFlight } from '#page/commands/message-commands.ts';
 import { Button } from '#page/controls/button.tsx';
 import { InspectorSection } from '#page/controls/inspector/inspector-components.tsx';
-import { useWork } from '#page/hooks/use-work.ts';
+import { useJob } from '#page/hooks/use-job.ts';
 import { useWorldAtCursor } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { formatStepPosition, useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
@@ -49,7 +49,7 @@ export function ConditionList({ answer, outlook, offers, timeline, step }: Condi
   const isScripted = useHostNamer().script !== undefined;
   const { conditions } = answer;
   const listed = useMemo(() => conditions.flatMap(listWithSubconditions), [conditions]);
-  const lastChanges = useWork(useCallback(() => findLastChanges(timeline, step, listed), [timeline, step, listed]));
+  const lastChanges = useJob(useCallback(() => findLastChanges(timeline, step, listed), [timeline, step, listed]));
   const unmet = listed.filter(({ holds }) => !holds);
 
   // A step is shown once, and only if it has led to the event in a trial run.

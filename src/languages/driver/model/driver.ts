@@ -4,7 +4,7 @@ import type { CampaignStage } from '#analysis/questions/instructions.ts';
 import type { NetworkFault } from '#analysis/questions/message-fates.ts';
 import { groupBy } from '#base/arrays.ts';
 import { assert, at } from '#base/assert.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { ClusterEngine } from '#engine/cluster/cluster.ts';
 import { getRaftState, listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
 import { canFailAtRunTime, hasKnownHandlers, isStateTamperingAction } from '#engine/cluster/run-traits.ts';
@@ -282,7 +282,7 @@ export class ScriptDriver extends RunDriver {
     return { spec, world: this.run.world(), committed: isForgotten ? this.unknownCommit : actual };
   }
 
-  *survey(): Work<LogSurvey> {
+  *survey(): Job<LogSurvey> {
     if (this.lastSurvey?.moment.world.step !== this.run.step)
       this.lastSurvey = yield* this.trials.survey(this.moment(), this.hasLeftRaft);
     return this.lastSurvey;

@@ -1,7 +1,7 @@
 import { type EntryId, isStoredIn } from '#analysis/logs/entry-copies.ts';
 import { isInPrefix, type LogSurvey } from '#analysis/logs/entry-verdict.ts';
 import { countSharedEntries } from '#analysis/logs/log-prefix.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { Server } from '#raft/server.ts';
 import type { ScriptDriver } from './driver.ts';
@@ -13,7 +13,7 @@ import { playsAll } from './procedures/advice.ts';
 const MAX_PLAYED_PLANS = 20;
 
 /** Finds the shortest lines after which an entry is committed, and those after which another takes its place. */
-export function* findEndings(driver: ScriptDriver, survey: LogSurvey, entry: EntryId): Work<EntryEndings> {
+export function* findEndings(driver: ScriptDriver, survey: LogSurvey, entry: EntryId): Job<EntryEndings> {
   if (survey.moment.spec.recorded !== undefined) return { kept: null, lost: null };
 
   const keeping = { entry, keeps: true };
@@ -26,7 +26,7 @@ export function* findEndings(driver: ScriptDriver, survey: LogSurvey, entry: Ent
   return { kept, lost: yield* findEnding(driver, survey, losing) };
 }
 
-function* findEnding(driver: ScriptDriver, survey: LogSurvey, goal: EndingGoal): Work<Ending | null> {
+function* findEnding(driver: ScriptDriver, survey: LogSurvey, goal: EndingGoal): Job<Ending | null> {
   const leaders = survey.found.filter(({ log }) => isInPrefix(survey, log, goal.entry) === goal.keeps);
 
   for (const plan of listEndingPlans(driver, survey, leaders, goal).slice(0, MAX_PLAYED_PLANS)) {
@@ -36,7 +36,7 @@ function* findEnding(driver: ScriptDriver, survey: LogSurvey, goal: EndingGoal):
   return null;
 }
 
-function* playPlan(trial: ScriptDriver, plan: Ending): Work<boolean> {
+function* playPlan(trial: ScriptDriver, plan: Ending): Job<boolean> {
   for (const line of plan) {
     yield;
     if (!playsAll(trial, line)) return false;

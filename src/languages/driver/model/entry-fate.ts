@@ -15,7 +15,7 @@ import {
   type LogSurvey,
   surveyLogs,
 } from '#analysis/logs/entry-verdict.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { getActionPlan, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
@@ -28,11 +28,11 @@ import { startDriver } from './start.ts';
 
 /** Adds evidence to the verdicts of `src/analysis/logs`, and settles by playing what reasoning has left unknown. */
 
-export function* findEntryFateAt(moment: LogMoment, id: EntryId, isViolated: boolean): Work<EntryFate> {
+export function* findEntryFateAt(moment: LogMoment, id: EntryId, isViolated: boolean): Job<EntryFate> {
   return yield* findEntryFate(startDriver(moment), yield* surveyLogs(moment, isViolated || hasLostDisk(moment)), id);
 }
 
-export function* buildLogTableAt(moment: LogMoment, isViolated: boolean): Work<LogTable> {
+export function* buildLogTableAt(moment: LogMoment, isViolated: boolean): Job<LogTable> {
   return yield* buildLogTable(startDriver(moment), yield* surveyLogs(moment, isViolated || hasLostDisk(moment)));
 }
 
@@ -42,7 +42,7 @@ function hasLostDisk({ spec, world }: LogMoment): boolean {
 }
 
 /** `driver` is at the moment of the survey. Only its copies are played. */
-export function* findEntryFate(driver: ScriptDriver, survey: LogSurvey, id: EntryId): Work<EntryFate> {
+export function* findEntryFate(driver: ScriptDriver, survey: LogSurvey, id: EntryId): Job<EntryFate> {
   const { moment, view } = survey;
   const entry = findEntryCopies(moment, id);
   const verdict = judgeEntry(survey, id);
@@ -85,12 +85,12 @@ function findRival(survey: LogSurvey, { index, holders: [holder = 0] }: EntryCop
   return null;
 }
 
-export function* buildLogTable(driver: ScriptDriver, survey: LogSurvey): Work<LogTable> {
+export function* buildLogTable(driver: ScriptDriver, survey: LogSurvey): Job<LogTable> {
   const { moment, view } = survey;
   const servers = listRaftStates(moment.world);
   const verdicts = new Map<string, EntryVerdict>();
 
-  function* getVerdict(id: EntryId): Work<EntryVerdict> {
+  function* getVerdict(id: EntryId): Job<EntryVerdict> {
     const reasoned = judgeEntry(survey, id);
     if (reasoned !== 'unknown') return reasoned;
 

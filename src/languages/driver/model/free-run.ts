@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { createEngine } from '#engine/cluster/cluster.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { type ClusterRun, ELECTION_TIMER } from '#engine/cluster/types.ts';
@@ -55,7 +55,7 @@ export function* runFreely<Observer extends FreeRunObserver>(
   driver: ScriptDriver,
   options: FreeRunOptions,
   createObserver: () => Observer,
-): Work<FreeRun<Observer>[]> {
+): Job<FreeRun<Observer>[]> {
   const first = yield* runCopy(driver, openCopy(driver, 1, { kind: 'random' }, options), createObserver(), options);
   const runs = [first];
 
@@ -127,7 +127,7 @@ function* runCopy<Observer extends FreeRunObserver>(
   run: ClusterRun,
   observer: Observer,
   { quietTimeouts }: FreeRunOptions,
-): Work<FreeRun<Observer>> {
+): Job<FreeRun<Observer>> {
   const quietUs = quietTimeouts * engine.spec.electionTimeout.highUs;
   const limitUs = run.nowUs + RESTLESS_FACTOR * quietUs;
   const timedOut = new Set<ServerId>();

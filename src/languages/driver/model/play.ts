@@ -1,5 +1,5 @@
 import type { Clause, EntryReference, Instruction } from '#analysis/questions/instructions.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { ClusterPlacedAction, World } from '#engine/cluster/types.ts';
 import type { ScriptDriver } from './driver.ts';
 import { InstructionError } from './instruction-error.ts';
@@ -45,7 +45,7 @@ export function createStatementLine(instructions: readonly Instruction[]): Line 
 }
 
 /** Plays lines from any moment of a Raft run, and then leaves the cluster to itself. */
-export function* playLines(start: DriverStart, lines: readonly Line[]): Work<PlayedLines> {
+export function* playLines(start: DriverStart, lines: readonly Line[]): Job<PlayedLines> {
   let driver = startDriver(start);
   let error: InstructionError | null = null;
   const verdicts: Verdict[] = [];
@@ -82,7 +82,7 @@ function combineAnswers(answers: readonly Answer[]): Answer | null {
   return (['no', 'unknown', 'depends', 'yes'] as const).find((answer) => answers.includes(answer)) ?? null;
 }
 
-function* playLine(driver: ScriptDriver, line: Line): Work<Verdict['status']> {
+function* playLine(driver: ScriptDriver, line: Line): Job<Verdict['status']> {
   driver.remarks = [];
   driver.answers = [];
   if (line[0]?.mood !== 'trial') return yield* playClauses(driver, line);
@@ -101,7 +101,7 @@ function* playLine(driver: ScriptDriver, line: Line): Work<Verdict['status']> {
   return 'answered';
 }
 
-function* answerByTrial(driver: ScriptDriver, line: Line, isForecast: boolean): Work {
+function* answerByTrial(driver: ScriptDriver, line: Line, isForecast: boolean): Job {
   const trial = driver.copy();
   const works = (yield* playClauses(trial, line)) === 'answered';
   if (works && isForecast && !line.every(isClientRequest)) {
@@ -120,7 +120,7 @@ function* answerByTrial(driver: ScriptDriver, line: Line, isForecast: boolean): 
 }
 
 /** An entry can be committed although no server knows it, or ever will. Returns false if one is known not to be. */
-function* answerIfCommitted(driver: ScriptDriver, entries: readonly EntryReference[]): Work<boolean> {
+function* answerIfCommitted(driver: ScriptDriver, entries: readonly EntryReference[]): Job<boolean> {
   const copy = driver.copy();
   yield* answerQuestion(copy, { kind: 'isCommitted', entries, claim: null });
   if (copy.answers.includes('no')) return false;
@@ -141,7 +141,7 @@ function* playInstruction(
   driver: ScriptDriver,
   instruction: Instruction,
   clause: Clause,
-): Work<readonly Remark[] | null> {
+): Job<readonly Remark[] | null> {
   if (isAction(instruction)) {
     const before = clause.mood === 'trial' ? driver.copy() : null;
     const refusal = yield* playAndExplain(driver, instruction);
@@ -162,7 +162,7 @@ function* playInstruction(
   return null;
 }
 
-function* playClauses(driver: ScriptDriver, line: Line): Work<Verdict['status']> {
+function* playClauses(driver: ScriptDriver, line: Line): Job<Verdict['status']> {
   let status: Verdict['status'] = line.at(-1)?.mood === 'statement' ? 'done' : 'answered';
 
   for (const clause of line) {

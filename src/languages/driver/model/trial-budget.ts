@@ -1,7 +1,7 @@
 import type { LogMoment } from '#analysis/logs/entry-copies.ts';
 import { type LogSurvey, surveyLogs, surveyStartingLogs } from '#analysis/logs/entry-verdict.ts';
 import { FutureLeaderFinder } from '#analysis/logs/future-leaders.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
 import { InstructionError } from './instruction-error.ts';
@@ -24,7 +24,7 @@ export class TrialBudget {
   }
 
   /** A search has a bound of its own, so the one that exceeds the limit still counts. Only the next is refused. */
-  *survey(moment: LogMoment, hasLeftRaft: boolean): Work<LogSurvey> {
+  *survey(moment: LogMoment, hasLeftRaft: boolean): Job<LogSurvey> {
     const spent = this.finder.stateCount;
     const survey = yield* surveyLogs(moment, hasLeftRaft, this.finder);
     if (spent > LIMITS.searchStates && this.finder.stateCount > spent)
@@ -32,7 +32,7 @@ export class TrialBudget {
     return survey;
   }
 
-  *surveyStart(spec: ClusterSpec): Work<LogSurvey | null> {
+  *surveyStart(spec: ClusterSpec): Job<LogSurvey | null> {
     this.start ??= yield* surveyStartingLogs(spec, this.finder);
     return this.start;
   }

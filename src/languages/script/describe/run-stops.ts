@@ -1,6 +1,6 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
 import { simulateToLastStop } from '#analysis/questions/locate-stops.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import type { AttachedScript, ClusterSpec } from '#engine/cluster/types.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';

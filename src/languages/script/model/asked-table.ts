@@ -1,5 +1,5 @@
 import { listCounted, tallyVotes } from '#analysis/tallies/tally.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { buildLogTableAt } from '#languages/driver/model/entry-fate.ts';
 import type { LogTable, LogTableRow } from '#languages/driver/model/fate-types.ts';
 import { observeMoment } from '#languages/driver/model/observed-moment.ts';
@@ -17,7 +17,7 @@ import type { PlayedLine } from './compile.ts';
  * Builds the table of verdicts that answers a line. "Who can win?" means as things stand, whereas the fate of an entry
  * depends on who can win with all servers back.
  */
-export function* buildAskedTable(timeline: Timeline, step: number, line: PlayedLine | undefined): Work<LogTable> {
+export function* buildAskedTable(timeline: Timeline, step: number, line: PlayedLine | undefined): Job<LogTable> {
   const moment = observeMoment(timeline, step);
   const table = yield* buildLogTableAt(moment, moment.violations.length > 0);
   if (!table.assumesRepairs || (line?.question !== 'whoCanWin' && line?.question !== 'canWin')) return table;

@@ -1,8 +1,8 @@
 import type { Clause, InstructionKind } from '#analysis/questions/instructions.ts';
 import { at } from '#base/assert.ts';
+import { type Job, runToCompletion } from '#base/job.ts';
 import type { Mutable } from '#base/mutable.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import { runToCompletion, type Work } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { World } from '#engine/cluster/types.ts';
@@ -82,7 +82,7 @@ export interface CompiledDraft {
  * Parses and plays a script (docs/reference/script-language.md). A line that Raft refuses is a result, and a mistake in
  * the text is a problem. With `code`, which must be valid, the servers run that program in place of Raft and its broken rules.
  */
-export function* compileDraft(written: string, code?: string): Work<CompiledDraft> {
+export function* compileDraft(written: string, code?: string): Job<CompiledDraft> {
   const text = normalizeScriptText(written);
   const problems = listLimitProblems(text);
   if (problems.length > 0) return { script: null, problems };
@@ -157,7 +157,7 @@ function* playScript(
   { narration, firstComment, firstSkippedLine }: SplitScript,
   { names, writtenNames, memberCount, setup, startingState, switches, broken, rules, instructions }: ReadScript,
   code: string | undefined,
-): Work<{ script: CompiledScript; problem: ScriptProblem | null }> {
+): Job<{ script: CompiledScript; problem: ScriptProblem | null }> {
   const hasTitle = firstComment !== null && firstComment.line < (instructions[0]?.line ?? Infinity);
   const start = canonicalScenario({
     raftlight: 1,

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { emptyClusterScenario } from '#scenario/defaults.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -15,7 +15,7 @@ export interface ScriptDraft extends CompiledDraft {
   readonly missingSetup: ReadonlyMap<number, string>;
 }
 
-export function* readDraft(written: string, code?: string): Work<ScriptDraft> {
+export function* readDraft(written: string, code?: string): Job<ScriptDraft> {
   const { script, problems } = yield* compileDraft(written, code);
 
   const empty = emptyClusterScenario(3);

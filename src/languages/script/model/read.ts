@@ -1,5 +1,5 @@
+import type { Job } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import type { Work } from '#base/work.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { DrawnClusterState } from '#languages/driver/model/reachability/reachability.ts';
 import type { Switches } from '#raft/switches.ts';
@@ -31,7 +31,7 @@ export interface ReadScript extends ScriptServers {
 export function* readLines(
   sources: readonly SourceLine[],
   allLines: readonly SourceLine[],
-): Work<Result<ReadScript, readonly ScriptProblem[]>> {
+): Job<Result<ReadScript, readonly ScriptProblem[]>> {
   const problems: ScriptProblem[] = [];
   const { setup, instructionSources } = separateSetup(sources, allLines, problems);
   const servers = readServers(setup, instructionSources, problems);

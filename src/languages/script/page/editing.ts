@@ -5,12 +5,12 @@ import { keepConversation, withCurrentBranch } from '#page/store/branches/branch
 import { findReceivedBranch, getCurrentRun, listLineage } from '#page/store/current-run.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import type { Tool } from '#page/store/inheritance.ts';
-import { createInitialSnapshot, type ToolRun } from '#page/store/new-place.ts';
+import { createInitialDocument, type ToolRun } from '#page/store/new-place.ts';
 import { pickShareDrafts } from '#page/store/place.ts';
 import { saveScript } from '#page/store/saved-work.ts';
 import { showScriptDraft } from '#page/store/script/script.ts';
 import { appStore, capturePlace, currentTimeline } from '#page/store/store.ts';
-import type { AppState, Place, ScenarioOrigin, UndoSnapshot, WayBack } from '#page/store/types.ts';
+import type { AppState, Place, RunDocument, ScenarioOrigin, WayBack } from '#page/store/types.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
@@ -90,7 +90,7 @@ function continueConversation({ scenario, source }: ToolRun, writtenAs: string |
   if (received === null) return {};
 
   const branches = before.branches.map((branch) => (branch === received ? { ...branch, writtenAs } : branch));
-  const fresh = createInitialSnapshot(scenario, source, getTexts(appStore.getState().language).shell);
+  const fresh = createInitialDocument(scenario, source, getTexts(appStore.getState().language).shell);
   return { ...keepConversation({ ...before, branches }, fresh, getVersionName), ...pickShareDrafts(before) };
 }
 
@@ -101,13 +101,13 @@ function getRunKey({ servers, raft, broken, rules, code, script }: Scenario): st
 }
 
 /** Switches to the version of the script that the current branch is a what-if of. */
-function withoutWhatIf(snapshot: UndoSnapshot): UndoSnapshot {
+function withoutWhatIf(snapshot: RunDocument): RunDocument {
   const version = listLineage(snapshot).at(-1);
   return (version && withCurrentBranch(snapshot, version.id)) ?? snapshot;
 }
 
 /** Whether the run is exactly what a text compiles to. */
-function isRunOf(text: string, snapshot: UndoSnapshot): boolean {
+function isRunOf(text: string, snapshot: RunDocument): boolean {
   const { kind } = getCurrentRun(snapshot);
   return kind === 'script' && getRunKey(snapshot.scenario) === getRunKey(getDraft(text).scenario);
 }
@@ -159,13 +159,13 @@ export function endTypedEdit(): void {
 }
 
 /** Begins an edit of the script, or goes on with the one that is being typed. */
-function reviseScript(revise: (before: UndoSnapshot, now: UndoSnapshot) => UndoSnapshot): void {
+function reviseScript(revise: (before: RunDocument, now: RunDocument) => RunDocument): void {
   const { editId, reviseRun } = appStore.getState();
   reviseRun(revise, editId === lastTypedEdit().id);
   lastTypedEdit().id = appStore.getState().editId;
 }
 
-function withText(snapshot: UndoSnapshot, text: string): UndoSnapshot {
+function withText(snapshot: RunDocument, text: string): RunDocument {
   const { scenario } = getDraft(text);
   const { shell } = getTexts(appStore.getState().language);
   const version = { ...withoutWhatIf(snapshot), scriptDraft: text };
@@ -175,7 +175,7 @@ function withText(snapshot: UndoSnapshot, text: string): UndoSnapshot {
   if (isSaved || getCurrentRun(version).kind === 'scene') {
     const editOf = getCurrentRun(version).kind === 'script' ? getSourceSceneRef(version.source) : null;
     const source: ScenarioOrigin = editOf === null ? { kind: 'custom' } : { kind: 'custom', editOf };
-    const fresh = { ...createInitialSnapshot(scenario, source, shell), scriptDraft: text, notes: snapshot.notes };
+    const fresh = { ...createInitialDocument(scenario, source, shell), scriptDraft: text, notes: snapshot.notes };
     return keepConversation(version, fresh, getVersionName);
   }
 

@@ -8,7 +8,7 @@ import { showScriptDraft } from '#page/store/script/script.ts';
 import { appStore, capturePlace, currentTimeline } from '#page/store/store.ts';
 import type { AppState, WayBack } from '#page/store/types.ts';
 import { closeRoute } from '#page/store/view/route.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { describeRunDifferences } from '../describe/written-run.ts';
 import { normalizeLineBreaks } from '../model/source-lines.ts';
 import { isWritableKind, type Unwritable, type WrittenRun, writeRun } from '../model/transcription/write-run.ts';
@@ -61,7 +61,7 @@ export async function prepareOpening(): Promise<Result<InitialEditorText, Unwrit
   const usesRun = inheritsOpenRun('scriptEditor');
   if (usesRun && ownText !== undefined) opening = { text: ownText, origin: 'script' };
   else if (usesRun && isWritableKind(timeline) && !isUntouched(state)) {
-    const written = await withProgressBar(runWork(writeRun(scenario, timeline, cursor.step)));
+    const written = await withProgressBar(runJob(writeRun(scenario, timeline, cursor.step)));
     if (!written.ok) return fail(written.error);
     opening = { text: `${written.value.text}\n`, origin: 'run', written: written.value };
   }

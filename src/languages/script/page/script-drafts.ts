@@ -1,9 +1,9 @@
 import { assert } from '#base/assert.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { withProgressBar } from '#page/store/resource-loading.ts';
 import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { delay, runSlice, runWork } from '#scheduler/run-work.ts';
+import { delay, runJob, runSlice } from '#scheduler/run-job.ts';
 import type { Language } from '#texts/index.ts';
 import { type DescribedDraft, describeDraft } from '../describe/script-draft.ts';
 import { readDraft } from '../model/draft.ts';
@@ -17,7 +17,7 @@ import { getScriptTexts } from '../texts/index.ts';
 const MAX_CACHED_DRAFTS = 30;
 const drafts = new Map<string, DescribedDraft>();
 /** The latest compilation, so that a second caller resumes it. */
-let latest: { readonly key: string; readonly work: Work } | null = null;
+let latest: { readonly key: string; readonly work: Job } | null = null;
 
 /** A script runs under the code of a scenario. By default, that is the current one. */
 export type CodeOwner = Pick<Scenario, 'code'>;
@@ -26,14 +26,14 @@ function getKey(text: string, language: Language, { code }: CodeOwner): string {
   return JSON.stringify([language, text.trimEnd(), code]);
 }
 
-function* compileIntoCache(key: string, text: string, language: Language, { code }: CodeOwner): Work {
+function* compileIntoCache(key: string, text: string, language: Language, { code }: CodeOwner): Job {
   const draft = describeDraft(yield* readDraft(text, code), getScriptTexts(language));
   const [oldest] = drafts.keys();
   if (drafts.size >= MAX_CACHED_DRAFTS && oldest !== undefined) drafts.delete(oldest);
   drafts.set(key, draft);
 }
 
-function getWork(text: string, language: Language, under: CodeOwner): Work {
+function getWork(text: string, language: Language, under: CodeOwner): Job {
   const key = getKey(text, language, under);
   if (latest?.key !== key) latest = { key, work: compileIntoCache(key, text, language, under) };
   return latest.work;
@@ -69,7 +69,7 @@ export async function prepareDraft(
 ): Promise<void> {
   const { language } = appStore.getState();
   if (tryGetDraft(text, FIRST_SLICE_MS, language, under) !== null) return;
-  await withProgressBar(runWork(getWork(text, language, under), { signal }));
+  await withProgressBar(runJob(getWork(text, language, under), { signal }));
   // Showing a long run is a long task of its own.
   await delay();
 }

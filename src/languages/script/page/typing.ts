@@ -1,7 +1,7 @@
 import { playStep } from '#page/scene/played-step.ts';
 import { appStore } from '#page/store/store.ts';
 import { pageState, requestPageFrame } from '#scheduler/page-lifetime.ts';
-import { delay } from '#scheduler/run-work.ts';
+import { delay } from '#scheduler/run-job.ts';
 import { applyEdit, moveToLine, type ScriptEdit } from './editing.ts';
 import { prepareDraft, tryGetDraft } from './script-drafts.ts';
 import { isNeighbouringLine } from './stepping.ts';

@@ -1,6 +1,6 @@
 import { saveCurrentBranch } from '#page/store/branches/branching.ts';
-import { findReceivedBranch, getSnapshotBranch } from '#page/store/current-run.ts';
-import type { Branch, UndoSnapshot } from '#page/store/types.ts';
+import { findReceivedBranch, getCurrentBranch } from '#page/store/current-run.ts';
+import type { Branch, RunDocument } from '#page/store/types.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -14,12 +14,12 @@ const MAX_UNUSED_VERSIONS = 2;
 
 /** Returns the snapshot with an edited script. The current version stays as a what-if if it is worth comparing. */
 export function withScriptVersion(
-  snapshot: UndoSnapshot,
+  snapshot: RunDocument,
   scenario: Scenario,
   getName: (id: number) => string,
-): UndoSnapshot {
+): RunDocument {
   const { source, branches, besideId } = snapshot;
-  const current = getSnapshotBranch(snapshot);
+  const current = getCurrentBranch(snapshot);
   const cursor = { step: 0, atUs: 0 };
   const run = { timeline: Timeline.of(scenarioToSpec(scenario)), parent: null, forkStep: 0, cursor };
   const setup = { scenario, source };

@@ -7,14 +7,14 @@ import { usePointerRest } from '../../input/use-pointer-rest.ts';
 import { togglePresentedCode } from '../../layout/panes.ts';
 import { useLayout } from '../../layout/use-layout.ts';
 import { FeatureSlot } from '../../loading/feature-slot.tsx';
-import { syncPresentationWindows } from '../../scene/audience.ts';
 import { exitPresentationMode } from '../../scene/presentation-exit.ts';
+import { syncPresentationWindows } from '../../scene/projector.ts';
 import { isAwaitingAnswer } from '../../scene/quiz.ts';
 import { toggleScriptEditor } from '../../script/open.ts';
 import { getOpenSlide } from '../../store/current-run.ts';
 import { useAppState } from '../../store/hooks.ts';
 import { isEditorShown } from '../../store/script/script.ts';
-import { appStore, isAudienceWindow } from '../../store/store.ts';
+import { appStore, isProjectorWindow } from '../../store/store.ts';
 import { useScenarioTitle, useTexts } from '../../store/texts.ts';
 import type { AppState } from '../../store/types.ts';
 import { openDialog } from '../../store/view/open-dialog.ts';
@@ -37,7 +37,7 @@ export default function PresentationView() {
   const showsCode = useLayout().column === 'code';
   const hasRun = useAppState(showsRun);
   const offersCode = useAppState((state) => !isSmallProtocol(state.scenario) && !isAwaitingAnswer(state)) && hasRun;
-  const isSecond = useAppState(isAudienceWindow);
+  const isSecond = useAppState(isProjectorWindow);
   const isFrozen = useAppState((state) => state.overlay.frozen);
   const hasHand = useAppState((state) => state.overlay.hand !== 'none');
   const isPointerResting = usePointerRest(!isSecond);
@@ -102,7 +102,7 @@ function showsRun(state: AppState): boolean {
 
 function ClosingScreen() {
   const { end, afterEnd } = useTexts().presentation;
-  const isSecond = useAppState(isAudienceWindow);
+  const isSecond = useAppState(isProjectorWindow);
   return (
     <section className="closing-screen" role="status">
       <h2>{end}</h2>

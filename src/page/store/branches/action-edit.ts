@@ -1,5 +1,5 @@
 import type { ClusterAction, ClusterPlacedAction } from '#engine/cluster/types.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { describeLapsedAction } from '#texts/describe/actions.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts } from '#texts/index.ts';
@@ -63,7 +63,7 @@ export async function describeLapses(
   // The user wrote lines, and not their actions. The editor shows which lines no longer apply.
   if (original.spec.script !== undefined) return [];
 
-  const found = await runWork(findLapsedActions(original, edited, sharedStep));
+  const found = await runJob(findLapsedActions(original, edited, sharedStep));
   const lapsed = [...leftOut.map(toLeftOutLapse), ...found];
   if (lapsed.length === 0) return [];
   const { language, scenario } = appStore.getState();

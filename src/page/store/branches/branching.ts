@@ -6,14 +6,14 @@ import type { Variant } from '#timeline/editing/variant.ts';
 import { findScriptEnd, listScriptReleases } from '#timeline/source-map.ts';
 import { isWithinSteering, listSteeringReleases } from '#timeline/steering.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { findReceivedBranch, getCurrentRun, getSnapshotBranch, type RunState } from '../current-run.ts';
+import { findReceivedBranch, getCurrentBranch, getCurrentRun, type RunState } from '../current-run.ts';
 import { MAX_SYNC_SEEK_STEPS } from '../playback/look-ahead.ts';
 import { withStopsOrNone } from '../scene/stop-list.ts';
-import type { Branch, RunCursor, UndoSnapshot } from '../types.ts';
+import type { Branch, RunCursor, RunDocument } from '../types.ts';
 import { getNextBranchName } from './branch-names.ts';
 
 /** Returns the snapshot switched to another branch, at that branch's saved cursor. Null if nothing would change. */
-export function withCurrentBranch(snapshot: UndoSnapshot, id: number): UndoSnapshot | null {
+export function withCurrentBranch(snapshot: RunDocument, id: number): RunDocument | null {
   const target = snapshot.branches.find((branch) => branch.id === id);
   if (target === undefined || id === snapshot.branchId) return null;
   const { scenario, source } = target.setup ?? snapshot;
@@ -33,7 +33,7 @@ export function withCurrentBranch(snapshot: UndoSnapshot, id: number): UndoSnaps
 }
 
 /** Stores the cursor, the stops and the setup in the current branch, so that they can be restored on return. */
-export function saveCurrentBranch({ branches, branchId, cursor, scenario, source }: UndoSnapshot): readonly Branch[] {
+export function saveCurrentBranch({ branches, branchId, cursor, scenario, source }: RunDocument): readonly Branch[] {
   const stops = getStops(scenario);
   return branches.map((branch) =>
     branch.id === branchId
@@ -71,12 +71,12 @@ export interface ActionOptions {
  * were already simulated or scripted, they stay on the current branch and the actions start a new one, without stops.
  */
 export function applyActionsAtCursor(
-  snapshot: UndoSnapshot,
+  snapshot: RunDocument,
   actions: readonly ClusterAction[],
   getBranchName: (count: number) => string,
   { repeat, partOf, isInsertion = false, keepsLaterActions = false, mayJoin = false }: ActionOptions = {},
-): UndoSnapshot {
-  const branch = getSnapshotBranch(snapshot);
+): RunDocument {
+  const branch = getCurrentBranch(snapshot);
   const { timeline } = branch;
   const { step } = snapshot.cursor;
   const atUs = getActionTime(timeline, snapshot.cursor);
@@ -134,23 +134,23 @@ function getActionTime(timeline: Timeline, { step, atUs }: RunCursor): number {
 }
 
 /** Returns the version of a script that came before the current one or, for the first, the latest. */
-export function findOtherVersion({ branches, branchId }: Pick<UndoSnapshot, 'branches' | 'branchId'>): Branch | null {
+export function findOtherVersion({ branches, branchId }: Pick<RunDocument, 'branches' | 'branchId'>): Branch | null {
   const versions = branches.filter(({ id, parent }) => parent === null && id !== branchId);
   return versions.findLast(({ id }) => id < branchId) ?? versions.at(-1) ?? null;
 }
 
-export function getNextBranchId({ branches }: UndoSnapshot): number {
+export function getNextBranchId({ branches }: RunDocument): number {
   return Math.max(...branches.map(({ id }) => id)) + 1;
 }
 
 /** Adds a child of the current branch and switches to it. It keeps the same stops unless `stops` is given. */
 export function withNewBranch(
-  snapshot: UndoSnapshot,
+  snapshot: RunDocument,
   fresh: Omit<Branch, 'id' | 'parent' | 'stops'>,
   stops?: readonly StopJson[],
-): UndoSnapshot {
+): RunDocument {
   const id = getNextBranchId(snapshot);
-  const { setup } = getSnapshotBranch(snapshot);
+  const { setup } = getCurrentBranch(snapshot);
   const branches = [
     ...saveCurrentBranch(snapshot),
     { ...(setup && { setup }), ...fresh, id, parent: snapshot.branchId },
@@ -166,11 +166,11 @@ export function withNewBranch(
 
 /** Adds a child of the current branch that has its own scenario, and switches to it. */
 export function withVariantBranch(
-  snapshot: UndoSnapshot,
+  snapshot: RunDocument,
   { scenario, timeline, leftOut }: Variant,
   name: string,
   cursor: RunCursor,
-): UndoSnapshot {
+): RunDocument {
   const shared = { scenario: snapshot.scenario, source: snapshot.source };
   const branches = snapshot.branches.map((branch) => ({ setup: shared, ...branch }));
   // A scene or a task with other settings is not that scene or task.
@@ -189,7 +189,7 @@ export function withVariantBranch(
 }
 
 /** Opens an unrelated run as a what-if of the presented one, so that the usual way back leads to the lecture. */
-export function withDetour(snapshot: UndoSnapshot, detour: UndoSnapshot, name: string): UndoSnapshot {
+export function withDetour(snapshot: RunDocument, detour: RunDocument, name: string): RunDocument {
   const { original } = getCurrentRun(snapshot);
   const lecture = (original && withCurrentBranch(snapshot, original.id)) ?? snapshot;
   const shared = { scenario: lecture.scenario, source: lecture.source };
@@ -197,7 +197,7 @@ export function withDetour(snapshot: UndoSnapshot, detour: UndoSnapshot, name: s
 
   const setup = { scenario: detour.scenario, source: detour.source };
   const branch = {
-    timeline: getSnapshotBranch(detour).timeline,
+    timeline: getCurrentBranch(detour).timeline,
     forkStep: 0,
     name,
     cursor: detour.cursor,
@@ -212,22 +212,22 @@ export function withDetour(snapshot: UndoSnapshot, detour: UndoSnapshot, name: s
  * its title, so that the notes keep their moments and a reply has its original.
  */
 export function keepConversation(
-  before: UndoSnapshot,
-  fresh: UndoSnapshot,
+  before: RunDocument,
+  fresh: RunDocument,
   getName: (id: number) => string,
-): UndoSnapshot {
+): RunDocument {
   if (findReceivedBranch(before) === null) return fresh;
 
   const { scenario, source, notes, sharedMoment } = before;
   const earlier = saveCurrentBranch(before).map((branch) => ({ setup: { scenario, source }, ...branch }));
   const id = getNextBranchId(before);
   const setup = { scenario: fresh.scenario, source: fresh.source };
-  const added = { ...getSnapshotBranch(fresh), id, name: getName(id), setup };
+  const added = { ...getCurrentBranch(fresh), id, name: getName(id), setup };
   return { ...fresh, notes, sharedMoment, branches: [...earlier, added], branchId: id };
 }
 
 /** Renames the current branch. An empty name changes nothing. */
-export function withBranchName<Snapshot extends UndoSnapshot>(snapshot: Snapshot, name: string): Snapshot {
+export function withBranchName<Snapshot extends RunDocument>(snapshot: Snapshot, name: string): Snapshot {
   if (name.trim() === '') return snapshot;
   const rename = (branch: Branch): Branch =>
     branch.id === snapshot.branchId ? { ...branch, name: name.trim() } : branch;

@@ -1,4 +1,4 @@
-import { getSnapshotBranch } from '../current-run.ts';
+import { getCurrentBranch } from '../current-run.ts';
 import { appStore, seekToCursor } from '../store.ts';
 import type { AppState, Branch } from '../types.ts';
 import { isDebuggerShown } from '../view/pane-choice.ts';
@@ -12,7 +12,7 @@ export function getBesideBranch({ branches, branchId, besideId }: ComparedState)
 
 /** Returns the compared branches, the older one first, so that they keep their sides whichever is current. */
 export function getComparedBranches(state: ComparedState): readonly [Branch, Branch] | null {
-  const current = getSnapshotBranch(state);
+  const current = getCurrentBranch(state);
   const beside = getBesideBranch(state);
   if (beside === null) return null;
   return beside.id < current.id ? [beside, current] : [current, beside];

@@ -1,7 +1,7 @@
 import { weakMemoize } from '#base/memoize.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { findReceivedOriginal, getCurrentRun, getSnapshotBranch } from '../current-run.ts';
+import { findReceivedOriginal, getCurrentBranch, getCurrentRun } from '../current-run.ts';
 import type { AppState, Branch, UndoStep } from '../types.ts';
 
 /**
@@ -26,8 +26,8 @@ export function releaseHiddenRuns(
   next: AppState,
   before: AppState,
 ): Pick<AppState, 'branches' | 'undoStack' | 'redoStack'> {
-  const shown = getSnapshotBranch(next).timeline;
-  const shownBefore = getSnapshotBranch(before).timeline;
+  const shown = getCurrentBranch(next).timeline;
+  const shownBefore = getCurrentBranch(before).timeline;
   if (shown !== shownBefore) recent().lastLeft = shownBefore;
 
   const beside = next.branches.find(({ id }) => id === next.besideId);

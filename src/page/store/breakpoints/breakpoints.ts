@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { getTexts } from '#texts/index.ts';
 import type { UncheckedSteps } from '#timeline/line-target.ts';
 import type { QueryHit } from '#timeline/query-scan.ts';
@@ -83,7 +83,7 @@ function getBatchSize(breakpoints: readonly Breakpoint[]): number {
 }
 
 /** Counts the hits up to `step` for the breakpoints that skip their first hits. */
-function* countHits(timeline: Timeline, breakpoints: readonly Breakpoint[], step: number): Work<void, number> {
+function* countHits(timeline: Timeline, breakpoints: readonly Breakpoint[], step: number): Job<void, number> {
   for (const { trigger, fromHit } of breakpoints) {
     if (fromHit > 1) for (const _ of trigger.getScan(timeline).scanIncrementally(step)) yield 0;
   }
@@ -99,7 +99,7 @@ export function* findNextBreakpointHit(
   start: number,
   ahead: { readonly us: number; readonly steps: number },
   unchecked?: UncheckedSteps,
-): Work<number | null, number> {
+): Job<number | null, number> {
   const end = timeline.steps;
   const limit = { atUs: timeline.index.atUs(Math.min(start, end)) + ahead.us, steps: start + ahead.steps };
 
@@ -126,7 +126,7 @@ function* searchForward(
   start: number,
   { atUs, steps }: { readonly atUs: number; readonly steps: number },
   unchecked: UncheckedSteps | undefined,
-): Work<number | null, number> {
+): Job<number | null, number> {
   const batchSize = getBatchSize(breakpoints);
   yield* countHits(timeline, breakpoints, start);
 
@@ -150,7 +150,7 @@ export function* findPreviousBreakpointHit(
   breakpoints: readonly Breakpoint[],
   start: number,
   unchecked?: UncheckedSteps,
-): Work<number | null, number> {
+): Job<number | null, number> {
   const batchSize = getBatchSize(breakpoints);
   yield* countHits(timeline, breakpoints, start - 1);
   for (let to = start - 1; to >= 0; to -= batchSize) {

@@ -1,5 +1,5 @@
+import type { Job } from '#base/job.ts';
 import { US_PER_SECOND } from '#base/time.ts';
-import type { Work } from '#base/work.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { STEPS_PER_BUDGET_CHECK } from './playhead.ts';
 import { precomputeStepData } from './step-data.ts';
@@ -19,7 +19,7 @@ export function* simulateUntilFound<T>(
   find: (lastChecked: number) => T | null,
   { maxUs, syncSteps } = STOP_SEARCH_LIMIT,
   lastChecked = 0,
-): Work<T | null, number> {
+): Job<T | null, number> {
   const { steps: first, endUs } = timeline;
   const limit = { atUs: endUs + maxUs, steps: first + MAX_SEARCH_STEPS, maxSteps: STEPS_PER_BUDGET_CHECK };
 

@@ -1,8 +1,8 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { clamp } from '#base/clamp.ts';
+import type { AsyncJob, Job } from '#base/job.ts';
 import { US_PER_MS } from '#base/time.ts';
-import type { AsyncWork, Work } from '#base/work.ts';
-import { runSlice, runWork } from '#scheduler/run-work.ts';
+import { runJob, runSlice } from '#scheduler/run-job.ts';
 import { type Glide, planGlide } from '#timeline/playback/glide.ts';
 import { type DrawnMoment, isInstantDelivery } from '#timeline/playback/message-progress.ts';
 import type { Pace } from '#timeline/playback/speed-limits.ts';
@@ -24,8 +24,8 @@ export const STEPS_PER_BUDGET_CHECK = 100;
 
 /** Long work that the user is waiting for. The page shows its progress and a button to cancel it. */
 interface Task {
-  /** Advanced by one slice per frame. Absent for asynchronous work, which `runWork` advances. */
-  readonly work?: Work<void, number>;
+  /** Advanced by one slice per frame. Absent for asynchronous work, which `runJob` advances. */
+  readonly work?: Job<void, number>;
   /** Aborted when the user cancels the task, or when another task or a cursor change replaces it. */
   readonly controller?: AbortController;
   /** Called only when the user cancels the task. */
@@ -38,7 +38,7 @@ interface RunningGlide extends Glide {
 }
 
 /** Extends the timeline up to the limit, and yields the progress from 0 to 1. */
-export function* extendTimeline(timeline: Timeline, limit: SimulationLimit): Work<void, number> {
+export function* extendTimeline(timeline: Timeline, limit: SimulationLimit): Job<void, number> {
   const { steps = Infinity, atUs = Infinity } = limit;
   while (timeline.extendTo({ ...limit, maxSteps: STEPS_PER_BUDGET_CHECK }) === STEPS_PER_BUDGET_CHECK) {
     precomputeStepData(timeline);
@@ -46,7 +46,7 @@ export function* extendTimeline(timeline: Timeline, limit: SimulationLimit): Wor
   }
 }
 
-function* withCallback<Result>(work: Work<Result, number>, onDone: (result: Result) => void): Work<void, number> {
+function* withCallback<Result>(work: Job<Result, number>, onDone: (result: Result) => void): Job<void, number> {
   onDone(yield* work);
 }
 
@@ -179,14 +179,14 @@ export class Playhead {
    * Runs work that yields its progress from 0 to 1. If the first slice does not finish it, it continues as a task with
    * one slice per frame. `onDone` is not called if the task is cancelled.
    */
-  runTask<Result>(work: Work<Result, number>, onDone: (result: Result) => void): void {
+  runTask<Result>(work: Job<Result, number>, onDone: (result: Result) => void): void {
     const whole = withCallback(work, onDone);
     if (runSlice(whole, SIMULATION_BUDGET_PER_FRAME_MS).done !== true) this.startTask({ work: whole });
   }
 
   /** Like `runTask`, for work that may await its input. Resolves to undefined if the task is cancelled. */
   async runAsyncTask<Result>(
-    work: Work<Result, number | undefined> | AsyncWork<Result, number | undefined>,
+    work: Job<Result, number | undefined> | AsyncJob<Result, number | undefined>,
   ): Promise<Result | undefined> {
     const controller = new AbortController();
     const task: Task = { controller };
@@ -197,7 +197,7 @@ export class Playhead {
       this.api.setState({ progress });
     };
     try {
-      return await runWork(work, { signal: controller.signal, sliceMs: SIMULATION_BUDGET_PER_FRAME_MS, onProgress });
+      return await runJob(work, { signal: controller.signal, sliceMs: SIMULATION_BUDGET_PER_FRAME_MS, onProgress });
     } finally {
       if (this.task === task) this.dropTask();
     }

@@ -1,7 +1,7 @@
 import { getStops } from '#scenario/types.ts';
 import { carryStops, sortTimedStops } from '#timeline/editing/carry-stops.ts';
-import { findOriginalSceneBranch, getSnapshotBranch, isSceneDraft, isShownToOthers } from '../current-run.ts';
-import type { AppState, UndoSnapshot } from '../types.ts';
+import { findOriginalSceneBranch, getCurrentBranch, isSceneDraft, isShownToOthers } from '../current-run.ts';
+import type { AppState, RunDocument } from '../types.ts';
 import { withStopsOrNone } from './stop-list.ts';
 
 /** A what-if leaves a scene's texts behind, because they tell of the old run. A scene that is being edited keeps them. */
@@ -18,12 +18,12 @@ export function isSceneEdited(state: AppState): boolean {
 }
 
 /** Every edit of the run, its settings or its code passes through here. `next` is what the edit makes of `state`. */
-export function withEditedScene(state: AppState, next: UndoSnapshot): UndoSnapshot {
+export function withEditedScene(state: AppState, next: RunDocument): RunDocument {
   if (!isSceneEdited(state)) return next;
 
   const { title, about } = state.scenario;
   const own = getStops(state.scenario);
-  const carried = carryStops(own, getSnapshotBranch(state).timeline, getSnapshotBranch(next).timeline);
+  const carried = carryStops(own, getCurrentBranch(state).timeline, getCurrentBranch(next).timeline);
   // A new branch may bring stops, as a run from the search does.
   const isNewBranch = state.branches.every(({ id }) => id !== next.branchId);
   const added = isNewBranch ? getStops(next.scenario).filter((stop) => !own.includes(stop)) : [];

@@ -12,7 +12,7 @@ import { getStopSelection } from './stop-selection.ts';
 
 /** What the two windows of a presentation share, apart from the mode and the motion of the cursor. */
 type PresentationProgress = Omit<
-  Pick<AppState, FieldName<'work' | 'view' | 'transient', 'audience'>>,
+  Pick<AppState, FieldName<'document' | 'view' | 'transient', 'projector'>>,
   'cursor' | 'view' | 'glide'
 >;
 

@@ -4,7 +4,7 @@ import { getStops, type StopJson, type TriggerJson } from '#scenario/types.ts';
 import { findScriptLine } from '#timeline/source-map.ts';
 import { type SceneStop, StopFinder } from '#timeline/stop-finder.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { getSnapshotBranch, hasStops } from '../current-run.ts';
+import { getCurrentBranch, hasStops } from '../current-run.ts';
 import { scriptRuntimePort } from '../ports.ts';
 import type { AppState } from '../types.ts';
 import { withHomeworkStops } from './homework-stops.ts';
@@ -16,7 +16,7 @@ export function getRunStops(state: AppState): readonly RunStop[] {
   const selection = getStopSelection(source);
   if (scenario.script === undefined || !hasStops(state)) return selectStops(getStops(scenario), selection);
 
-  const { spec } = getSnapshotBranch(state).timeline;
+  const { spec } = getCurrentBranch(state).timeline;
   const all = scriptRuntimePort.peek()?.getScriptStops(scenario, spec, language) ?? getStops(scenario);
   const stops = selectStops(all, selection);
   return skipsQuestions(state) ? stops : withHomeworkStops(stops, state);
@@ -30,7 +30,7 @@ function createFinderGetter(
   // Cached per run and per stop list, because the scene editor changes the list while the run stays the same.
   const finders = new WeakMap<Timeline, { readonly stops: readonly StopJson[]; readonly finder: StopFinder }>();
   return (state) => {
-    const { timeline } = getSnapshotBranch(state);
+    const { timeline } = getCurrentBranch(state);
     const stops = getRunStops(state);
     const cached = finders.get(timeline);
     if (cached?.stops === stops) return cached.finder;
@@ -59,7 +59,7 @@ export function findStopByIndex(finder: StopFinder, stopIndex: number): SceneSto
 /** Returns a stop once its position is final. For a stop at a time, all steps at that time must have been simulated. */
 export function findSettledStop(state: AppState, stopIndex: number): SceneStop | null {
   const stop = findStopByIndex(getStopFinder(state), stopIndex);
-  return stop !== null && stop.atUs < getSnapshotBranch(state).timeline.nextAtUs ? stop : null;
+  return stop !== null && stop.atUs < getCurrentBranch(state).timeline.nextAtUs ? stop : null;
 }
 
 /** Returns the stop at the cursor. Null between stops and during playback. */
@@ -86,7 +86,7 @@ export function getRunningLineStop(state: AppState): RunStop | null {
   const isOpening = cursor.step === 0 && cursor.atUs === 0 && !playing;
   if (isOpening || getStopAtCursor(state) !== null) return null;
 
-  const line = findScriptLine(getSnapshotBranch(state).timeline.spec, cursor.step + 1);
+  const line = findScriptLine(getCurrentBranch(state).timeline.spec, cursor.step + 1);
   return getRunStops(state).find((stop) => stop.line === line && stop.outcome !== undefined) ?? null;
 }
 

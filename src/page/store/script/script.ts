@@ -1,7 +1,7 @@
 import { findScriptLine } from '#timeline/source-map.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../current-run.ts';
 import { getLastReachedStop, getRunningLineStop } from '../scene/scene-stops.ts';
-import { appStore, currentTimeline, isAudienceWindow, isEmbedded, isPresentationMode } from '../store.ts';
+import { appStore, currentTimeline, isEmbedded, isPresentationMode, isProjectorWindow } from '../store.ts';
 import type { AppState } from '../types.ts';
 import { isDebuggerShown } from '../view/pane-choice.ts';
 
@@ -47,7 +47,7 @@ export function isScriptPresented(state: AppState): boolean {
 }
 
 export function isEditorShown(state: AppState): boolean {
-  if (state.scriptDraft === null || isAudienceWindow(state)) return false;
+  if (state.scriptDraft === null || isProjectorWindow(state)) return false;
   return !isPresentationMode(state) || state.overlay.showsEditor === true;
 }
 

@@ -148,7 +148,7 @@ export const protocolTexts = {
     kinds: { promises: 'promises', acceptances: 'accept {value}' },
     results: { promises: 'enough', acceptances: 'chosen' },
     outbid: 'too few',
-    seats: { counted: 'counted', uncounted: 'promised, but not counted', refused: 'rejected', open: 'no reply' },
+    markers: { counted: 'counted', uncounted: 'promised, but not counted', refused: 'rejected', open: 'no reply' },
     cutOff: 'cut off',
     reports: 'reports',
     nothing: 'no value',

@@ -139,7 +139,7 @@ const own = {
     kinds: { promises: '承诺', acceptances: '接受 {value}' },
     results: { promises: '足够', acceptances: '已选定' },
     outbid: '不够',
-    seats: { counted: '已计入', uncounted: '已承诺，但未计入', refused: '被拒绝', open: '没有回复' },
+    markers: { counted: '已计入', uncounted: '已承诺，但未计入', refused: '被拒绝', open: '没有回复' },
     cutOff: '被隔开',
     reports: '报告',
     nothing: '没有值',

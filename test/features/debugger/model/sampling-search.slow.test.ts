@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { stateHash, stateHashIncrementally } from '#engine/cluster/encode.ts';
 import { SamplingSearch } from '#features/debugger/model/sampling-search.ts';
 import { parseCondition } from '#scenario/conditions/compile.ts';

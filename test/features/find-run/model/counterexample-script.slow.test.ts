@@ -1,5 +1,5 @@
 import { assert, describe, expect, test } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { writeCounterexample } from '#features/find-run/model/counterexample-script.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { sampleCases } from '../../../level.ts';

@@ -1,4 +1,4 @@
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { formatCounterexample } from '#features/find-run/describe/counterexample-transcript.ts';

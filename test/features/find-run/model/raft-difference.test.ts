@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import type { InvariantName } from '#engine/safety/invariants.ts';
 import { compareScriptRuns } from '#features/find-run/describe/compared-runs.ts';
 import {

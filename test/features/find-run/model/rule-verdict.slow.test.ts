@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { assert } from '#base/assert.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { formatScriptedCounterexample } from '#features/find-run/describe/scripted-counterexample.ts';
 import { playCounterexample } from '#features/find-run/model/played-counterexample.ts';
 import { tryStoredScripts } from '#features/find-run/model/stored-scripts.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { findLastChanges } from '#features/why-not/model/condition-history.ts';
 import { answerWhyNotQuestion } from '#features/why-not/model/why-not.ts';
 import type { WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';

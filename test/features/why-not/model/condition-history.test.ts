@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { findLastChanges } from '#features/why-not/model/condition-history.ts';
 import { answerWhyNotAt } from '#features/why-not/model/why-not.ts';
 import type { WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';

@@ -1,5 +1,5 @@
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterAction, ClusterRun, World } from '#engine/cluster/types.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { WhyNotForecast } from '#features/why-not/model/forecast.ts';
 import { runTimeline } from '../../../run-timeline.ts';
 

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { findCauseOfViolation } from '#languages/code/model/deviations/cause.ts';
 import { DeviationChecker } from '#languages/code/model/deviations/checker.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { scoreProgram } from '#features/build-raft/model/score.ts';
 import { judgeCode } from '#features/find-run/model/code/judge.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';

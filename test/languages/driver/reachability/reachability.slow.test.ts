@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { ExhaustiveSearch } from '#features/find-run/model/exhaustive/exhaustive.ts';
 import { checkStateReachability } from '#languages/driver/model/reachability/reachability.ts';
 import { buildLogPrefixTree } from '#languages/driver/model/reachability/tree.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';

@@ -11,7 +11,7 @@ import { createCommandContext } from '#page/store/command.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { closeScriptEditor, getScriptLine, getStepAfterLine } from '#page/store/script/script.ts';
-import { applyPlace, appStore, currentBranch, currentTimeline } from '#page/store/store.ts';
+import { appStore, changePlace, currentBranch, currentTimeline } from '#page/store/store.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { copyPlaceThroughJson, openRun } from '../../../page/page.tsx';
 
@@ -224,7 +224,7 @@ it('keeps one earlier version for a typed change, and shows the text of the vers
   typeLine(2, ['with: reads=l', 'with: reads=log', 'with: reads=lease', 'with: reads=readIndex']);
   expect([getState().branches.length, getState().undoStack.length]).toEqual([2, length + 1]);
 
-  applyPlace(copyPlaceThroughJson());
+  changePlace({ place: copyPlaceThroughJson(), history: 'skip' });
   getState().switchBranch(1);
   expect([getState().scriptDraft, getScriptLine(getState())]).toEqual([STALE, 2]);
 });

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { listCompletions } from '#features/editor/model/completion.ts';
 import { checkStateReachability } from '#languages/driver/model/reachability/reachability.ts';
 import { formatScriptAsMarkdown } from '#languages/script/describe/script-draft.ts';

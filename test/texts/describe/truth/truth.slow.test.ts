@@ -3,7 +3,7 @@ import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { getLeadershipStatus } from '#analysis/preconditions/stall.ts';
 import { groupBy } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';

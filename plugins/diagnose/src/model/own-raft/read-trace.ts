@@ -1,4 +1,4 @@
-import type { AsyncWork } from '#base/work.ts';
+import type { AsyncJob } from '#base/job.ts';
 import type { Server } from '#raft/server.ts';
 import { LineSplitter } from '../read/file-lines.ts';
 import type { UnknownJsonObject } from '../read/server-line.ts';
@@ -50,7 +50,7 @@ export class TraceFileReader {
   }
 
   /** Reads the start of the file and returns whether it is a trace. */
-  async *begin(): AsyncWork<boolean> {
+  async *begin(): AsyncJob<boolean> {
     for (let size = 0; size < SAMPLE_BYTES && !this.isOver;) {
       const bytes = await this.readPart();
       if (bytes.length > 0) this.beginning.push(bytes);
@@ -88,7 +88,7 @@ export class TraceFileReader {
     return ++this.next < this.lines.length && this.next % TRACE_LINES_PER_SLICE !== 0;
   }
 
-  async *readMore(): AsyncWork {
+  async *readMore(): AsyncJob {
     yield;
     if (this.head !== undefined) return;
     this.lines = [];
@@ -134,7 +134,7 @@ export type TraceLineVisitor = (line: ParsedTraceLine, server: Server) => boolea
 export async function* checkTraces(
   sources: readonly TraceFileReader[],
   visit?: TraceLineVisitor,
-): AsyncWork<readonly ClusterTraceResult[]> {
+): AsyncJob<readonly ClusterTraceResult[]> {
   const singleServerFiles = sources.filter((source) => source.getSingleServer() !== null);
   singleServerFiles.sort((a, b) => getTimeUs(a.head) - getTimeUs(b.head));
   const testFiles = sources.filter((source) => singleServerFiles.length > 0 && source.getClusterLines().length > 0);
@@ -244,7 +244,7 @@ class TraceCheckSession {
     this.visit = visit;
   }
 
-  async *read(sources: readonly TraceFileReader[], test?: FileGroup['test']): AsyncWork {
+  async *read(sources: readonly TraceFileReader[], test?: FileGroup['test']): AsyncJob {
     const counting = detectIndexConventions(sources.flatMap(({ sample }) => sample));
     this.sources = sources;
     this.isNamedByTest = test !== undefined;

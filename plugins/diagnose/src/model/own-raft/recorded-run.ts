@@ -1,4 +1,4 @@
-import type { AsyncWork } from '#base/work.ts';
+import type { AsyncJob } from '#base/job.ts';
 import { type ClusterAction, type ClusterSpec, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import { NO_CONFIGURATION } from '#raft/configuration.ts';
 import { createDurableState, restoreFromDisk } from '#raft/server.ts';
@@ -30,7 +30,7 @@ export async function* buildRunFromTrace(
   cluster: ClusterTraceResult,
   nth: number,
   scenario: Scenario,
-): AsyncWork<TraceRun> {
+): AsyncJob<TraceRun> {
   const frames: TraceLineWithState[] = [];
   const first = cluster.names.map((_, place): TraceReplaySimulation['first'][number] => {
     return { server: restoreFromDisk(place + 1, createDurableState(NO_CONFIGURATION)), up: false };

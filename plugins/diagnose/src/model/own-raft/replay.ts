@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { createServerMember } from '#engine/cluster/member.ts';
 import {
   type ClusterMember,
@@ -52,7 +52,7 @@ export function* buildTraceReplayEvents(
   first: TraceReplaySimulation['first'],
   marked: readonly number[],
   startUs: number,
-): Work<TraceReplayEvent[]> {
+): Job<TraceReplayEvent[]> {
   const played: TraceReplayEvent[] = [];
   const latest = new Map<number, TraceReplayEvent>();
   const counts = new Map<string, number>();

@@ -9,7 +9,7 @@ import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { openPane } from '#page/layout/panes.ts';
 import { NEW_CLUSTER, openTool } from '#page/scene/tools.ts';
 import { withDetour } from '#page/store/branches/branching.ts';
-import { createInitialSnapshot } from '#page/store/new-place.ts';
+import { createInitialDocument } from '#page/store/new-place.ts';
 import { appStore, currentTimeline, isPresentationMode } from '#page/store/store.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { takeWayBack } from '#page/store/ways-back.ts';
@@ -43,7 +43,7 @@ function getSpec(): ClusterSpec {
 }
 
 /** If the run uses something that the code has no lines for, says so and returns true. */
-function reportGaps(removedId?: string): boolean {
+function reportUnsupportedFeatures(removedId?: string): boolean {
   const gaps = listGaps(getSpec());
   if (gaps.length === 0) return false;
 
@@ -65,7 +65,7 @@ function openBasicRaft(removedId?: string): void {
   }
 
   const { shell, listing } = getListingTexts(state.language);
-  const basicRaft = createInitialSnapshot(defaultScenario, { kind: 'custom' }, shell);
+  const basicRaft = createInitialDocument(defaultScenario, { kind: 'custom' }, shell);
   state.reviseRun((_, now) => withDetour(now, basicRaft, listing.name), false);
 
   const line = getListing(getSpec().raft).lines.find(({ id }) => id === removedId);
@@ -135,11 +135,11 @@ function applyText(text: string, lineId?: string): void {
 }
 
 export function removeCodeLine(lineId: string): void {
-  if (!reportGaps(lineId)) applyText(removeLine(getSpec(), lineId), lineId);
+  if (!reportUnsupportedFeatures(lineId)) applyText(removeLine(getSpec(), lineId), lineId);
 }
 
 export function restoreCodeChange(change: Change, lineId: string): void {
-  if (!reportGaps()) applyText(restoreChange(getSpec(), change), lineId);
+  if (!reportUnsupportedFeatures()) applyText(restoreChange(getSpec(), change), lineId);
 }
 
 export function restoreAll(): void {
@@ -153,7 +153,7 @@ export function chooseAuthorship(isOwn: boolean): void {
 
 /** Opens the editor at a line, or where the user has left a draft of this run unfinished. */
 export function openCodeEditor(lineId: string): void {
-  if (reportGaps()) return;
+  if (reportUnsupportedFeatures()) return;
 
   const draft = findDraft() ?? createDraft();
   openEditor(draft.programId, isUnfinished(draft) ? draft.row : findRow(getSpec(), lineId));

@@ -1,16 +1,16 @@
 import { assert } from '#base/assert.ts';
 import { withCurrentBranch, withoutBranch, withVariantBranch } from '#page/store/branches/branching.ts';
-import { getSnapshotBranch } from '#page/store/current-run.ts';
-import type { Branch, RunCursor, UndoSnapshot } from '#page/store/types.ts';
+import { getCurrentBranch } from '#page/store/current-run.ts';
+import type { Branch, RunCursor, RunDocument } from '#page/store/types.ts';
 import type { Variant } from '#timeline/editing/variant.ts';
 
 /**
  * If an edit has opened the current branch, returns the one that it was made in. Further edits then replace the current
  * branch, unless that has what-ifs of its own.
  */
-export function findUneditedBranch(snapshot: UndoSnapshot): Branch | null {
+export function findUneditedBranch(snapshot: RunDocument): Branch | null {
   const { branches } = snapshot;
-  const { id, parent, timeline, isDetour = false } = getSnapshotBranch(snapshot);
+  const { id, parent, timeline, isDetour = false } = getCurrentBranch(snapshot);
   if (isDetour || branches.some((other) => other.parent === id)) return null;
 
   // The versions of a script have no parents.
@@ -21,7 +21,7 @@ export function findUneditedBranch(snapshot: UndoSnapshot): Branch | null {
 }
 
 /** Returns to the branch that the edits were made in, and drops their what-if. */
-export function withoutEdits(snapshot: UndoSnapshot, unedited: Branch): UndoSnapshot {
+export function withoutEdits(snapshot: RunDocument, unedited: Branch): RunDocument {
   const returned = withCurrentBranch(snapshot, unedited.id) ?? snapshot;
   return { ...returned, branches: withoutBranch(returned.branches, snapshot.branchId), besideId: null };
 }
@@ -36,7 +36,7 @@ export interface Rerun {
  * In an exercise, an edit is no what-if, because going back to another branch would bring back older code. It replaces
  * the run of each branch instead. `reruns` has them by branch ID.
  */
-export function withReruns(snapshot: UndoSnapshot, reruns: ReadonlyMap<number, Rerun>): UndoSnapshot {
+export function withReruns(snapshot: RunDocument, reruns: ReadonlyMap<number, Rerun>): RunDocument {
   const branches = snapshot.branches.map((branch) => {
     const rerun = reruns.get(branch.id);
     if (rerun === undefined) return branch;
@@ -57,14 +57,14 @@ interface EditedRun extends Rerun {
   readonly isVersion: boolean;
 }
 
-export function withEditedRun(snapshot: UndoSnapshot, { variant, name, cursor, isVersion }: EditedRun): UndoSnapshot {
+export function withEditedRun(snapshot: RunDocument, { variant, name, cursor, isVersion }: EditedRun): RunDocument {
   const { scenario, timeline } = variant;
   const isFirstEdit = findUneditedBranch(snapshot) === null;
   const next = isFirstEdit ? withVariantBranch(snapshot, variant, name, cursor) : { ...snapshot, scenario, cursor };
 
-  const edited = { ...getSnapshotBranch(next), timeline, setup: { scenario, source: next.source } };
+  const edited = { ...getCurrentBranch(next), timeline, setup: { scenario, source: next.source } };
   if (isFirstEdit) edited.parent = isVersion ? null : snapshot.branchId;
-  if (timeline.spec.code?.isOwn !== getSnapshotBranch(snapshot).timeline.spec.code?.isOwn) edited.name = name;
+  if (timeline.spec.code?.isOwn !== getCurrentBranch(snapshot).timeline.spec.code?.isOwn) edited.name = name;
 
   const keepsDraft = snapshot.scriptDraft === null || scenario.script?.text === snapshot.scenario.script?.text;
   return {

@@ -1,6 +1,6 @@
+import type { Job } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
 import { ok } from '#base/result.ts';
-import type { Work } from '#base/work.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { listChangedSettings } from '#page/commands/settings-form.ts';
@@ -11,12 +11,12 @@ import { MAX_SYNC_SEEK_STEPS } from '#page/store/playback/look-ahead.ts';
 import { clampCursorToRun } from '#page/store/playback/playhead.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
 import { appStore, currentBranch, currentTimeline, isPresentationMode, keepEditedScene } from '#page/store/store.ts';
-import type { AppState, Branch, RunCursor, UndoSnapshot } from '#page/store/types.ts';
+import type { AppState, Branch, RunCursor, RunDocument } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { pageState, setPageTimeout } from '#scheduler/page-lifetime.ts';
-import { runWork } from '#scheduler/run-work.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -68,7 +68,7 @@ export async function runCode(text: string, options: EditOptions = {}): Promise<
   }
 
   const { timeline } = variant.value;
-  const effect = await withProgressBar(runWork(findShownEffect(state, timeline, original), { signal }));
+  const effect = await withProgressBar(runJob(findShownEffect(state, timeline, original), { signal }));
   const otherReruns = await rerunOtherBranches(state, text);
   if (effect === undefined || signal.aborted || appStore.getState().editId !== state.editId) return;
 
@@ -82,7 +82,7 @@ export async function runCode(text: string, options: EditOptions = {}): Promise<
   if (lapses.length > 0 && currentTimeline(appStore.getState()) === timeline) notify(lapses);
 }
 
-function withRun(now: UndoSnapshot, rerun: Rerun, others: [number, Rerun][], state: AppState): UndoSnapshot {
+function withRun(now: RunDocument, rerun: Rerun, others: [number, Rerun][], state: AppState): RunDocument {
   if (getCodeExercise(state) !== undefined) return withReruns(now, new Map([...others, [state.branchId, rerun]]));
 
   const name = getRunName(rerun.variant.timeline, state);
@@ -115,7 +115,7 @@ function canRunAsRaft(text: string, state: AppState): boolean {
 }
 
 /** Returns null for a program of the user's own, which is compared with nothing. */
-function* findShownEffect(state: AppState, { spec }: Timeline, original: Timeline): Work<EditEffect | null> {
+function* findShownEffect(state: AppState, { spec }: Timeline, original: Timeline): Job<EditEffect | null> {
   if (spec.code?.isOwn === true) return null;
 
   // An example opens with the user's earlier bug, which is nothing to compare a later one with.
@@ -169,7 +169,7 @@ async function createCodeVariant(state: AppState, code: string | undefined): Pro
 
   if (followsScript(state)) {
     const { replayScript } = await withLoadError('rest', import('./script-variant.ts'));
-    return ok(await runWork(replayScript(state.scenario, code)));
+    return ok(await runJob(replayScript(state.scenario, code)));
   }
 
   return createVariant(state.scenario, currentTimeline(state), (scenario) => {
@@ -179,7 +179,7 @@ async function createCodeVariant(state: AppState, code: string | undefined): Pro
 }
 
 function showRun(
-  revise: (now: UndoSnapshot) => UndoSnapshot,
+  revise: (now: RunDocument) => RunDocument,
   { isTyped = false, isCatchingUp = false }: EditOptions,
 ): void {
   const state = appStore.getState();

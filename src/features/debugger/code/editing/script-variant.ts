@@ -1,5 +1,5 @@
+import type { Job } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
-import type { Work } from '#base/work.ts';
 import { readDraft } from '#languages/script/model/draft.ts';
 import { rewriteRuleLines } from '#languages/script/model/writing/rule-lines.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
@@ -8,7 +8,7 @@ import type { Variant } from '#timeline/editing/variant.ts';
 import { Timeline } from '#timeline/timeline.ts';
 
 /** Plays a scenario's script again under other code. Its `break:` lines go, because their diffs are in the code. */
-export function* replayScript(before: Scenario, code: string | undefined): Work<Variant> {
+export function* replayScript(before: Scenario, code: string | undefined): Job<Variant> {
   const text = rewriteRuleLines(before.script?.text ?? '', before, omit(before, 'broken'));
   const { scenario } = yield* readDraft(text, code);
   return { scenario, timeline: Timeline.of(scenarioToSpec(scenario)), leftOut: [] };

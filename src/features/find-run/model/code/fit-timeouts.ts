@@ -1,5 +1,5 @@
 import { assert } from '#base/assert.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { findRaftState } from '#engine/cluster/hosts.ts';
 import { type ClusterRun, ELECTION_TIMER, HEARTBEAT_TIMER, TIMER_NAMES } from '#engine/cluster/types.ts';
@@ -16,7 +16,7 @@ const MAX_STEPS = 10_000;
  * A test fires a timer to make a server start an election. This adapts each such action to the program, which may count
  * the ticks of either timer. The actions must be in the order of their times.
  */
-export function* fitTimeouts(scenario: Scenario): Work<Scenario> {
+export function* fitTimeouts(scenario: Scenario): Job<Scenario> {
   if (scenario.actions === undefined) return scenario;
 
   const actions: ScheduledActionJson[] = [];

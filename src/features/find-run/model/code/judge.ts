@@ -1,4 +1,4 @@
-import { type Work, withProgress } from '#base/work.ts';
+import { type Job, withProgress } from '#base/job.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { type CodeFinding, failsAsCluster, isAtLeast, pickWorse } from './finding.ts';
 import { createObservations, type Observations, type ObservedDeviation } from './observations.ts';
@@ -29,7 +29,7 @@ export interface Judgement {
 }
 
 /** It yields the same object until there is news. */
-export type Judging = Work<Judgement, Judgement>;
+export type Judging = Job<Judgement, Judgement>;
 
 export function startJudgement(subject: CodeSubject): Judgement {
   return { subject, phase: 'tests', tests: [], finding: null, observations: createObservations(subject), events: 0 };
@@ -65,7 +65,7 @@ export function* judgeCode(subject: CodeSubject, seed = 1, ownRun?: Scenario): J
 export function* tryStoredRuns(subject: CodeSubject, ownRun?: Scenario, allowance = new StepAllowance()): Judging {
   let judgement = startJudgement(subject);
   const { observations } = judgement;
-  const track = <Result>(work: Work<Result>): Work<Result, Judgement> => withProgress(work, () => judgement);
+  const track = <Result>(work: Job<Result>): Job<Result, Judgement> => withProgress(work, () => judgement);
 
   const { suite } = subject;
   for (const planned of planTests(subject)) {

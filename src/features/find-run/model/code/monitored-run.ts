@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec } from '#engine/cluster/types.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
@@ -89,7 +89,7 @@ export function* findFailure(
   lastStep: number,
   limitUs?: number,
   observations?: Observations,
-): Work<CodeFinding | null> {
+): Job<CodeFinding | null> {
   const monitored = new MonitoredRun(scenario, observations);
   while (monitored.run.step < lastStep && monitored.advance(limitUs)) yield;
   return monitored.finding;

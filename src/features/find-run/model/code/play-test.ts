@@ -1,8 +1,8 @@
 import { lowerBound } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import { clamp } from '#base/clamp.ts';
+import type { Job } from '#base/job.ts';
 import { US_PER_MS, US_PER_SECOND, usToMs } from '#base/time.ts';
-import type { Work } from '#base/work.ts';
 import { isFlooded } from '#engine/cluster/cluster.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
@@ -44,11 +44,7 @@ export interface TestOutcome {
 }
 
 /** Plays until the expectation has held under one leader for long enough, or until time is up. Yields once per event. */
-export function* playTest(
-  scenario: Scenario,
-  expectation: Expectation,
-  observations?: Observations,
-): Work<TestOutcome> {
+export function* playTest(scenario: Scenario, expectation: Expectation, observations?: Observations): Job<TestOutcome> {
   const { fromUs, calmMs, findUnmet } = expectation;
   const deadlineUs = fromUs + TEST_LIMIT_SECONDS * US_PER_SECOND;
   const shortDeadlineUs = fromUs + SHORT_LIMIT_SECONDS * US_PER_SECOND;

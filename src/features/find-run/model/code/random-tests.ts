@@ -1,6 +1,6 @@
+import type { Job } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
 import { US_PER_MS } from '#base/time.ts';
-import type { Work } from '#base/work.ts';
 import { RandomStream } from '#engine/safety/swarm/random-stream.ts';
 import { toServerProgram } from '#scenario/code.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -113,13 +113,13 @@ export function toScenario({ setup, incidents }: RandomTest): Scenario {
 }
 
 /** Plays only a test's incidents, for code that is known to stall. Yields once per event. */
-export function playIncidents(test: RandomTest, observations: Observations): Work<CodeFinding | null> {
+export function playIncidents(test: RandomTest, observations: Observations): Job<CodeFinding | null> {
   const maxSteps = 5000;
   return findFailure(toScenario(test), maxSteps, REPAIRED_MS * US_PER_MS, observations);
 }
 
 /** Returns a violation, a crash, or a stall from which Raft recovers. Yields once per event. */
-export function* playRandomTest(test: RandomTest, observations?: Observations): Work<CodeFinding | null> {
+export function* playRandomTest(test: RandomTest, observations?: Observations): Job<CodeFinding | null> {
   const scenario = toScenario(test);
   const expectation = expectRecovery(REPAIRED_MS * US_PER_MS, PROBE_KEY);
 
@@ -129,7 +129,7 @@ export function* playRandomTest(test: RandomTest, observations?: Observations): 
 }
 
 /** Removes the incidents without which the code stalls too. */
-export function* shrinkStall(test: RandomTest, stall: CodeFinding): Work<CodeFinding> {
+export function* shrinkStall(test: RandomTest, stall: CodeFinding): Job<CodeFinding> {
   let { incidents } = test;
   let plainest = stall;
 

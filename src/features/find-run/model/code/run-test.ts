@@ -1,5 +1,5 @@
+import type { Job } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
-import type { Work } from '#base/work.ts';
 import { findCauseOfElections } from '#languages/code/model/deviations/cause.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { Expectation } from './expectations.ts';
@@ -34,7 +34,7 @@ export function* runCodeTest(
   name: CodeTestName,
   subject: CodeSubject,
   observations?: Observations,
-): Work<CodeTestResult> {
+): Job<CodeTestResult> {
   const { scenario, expectation } = createTestRun(name, subject);
 
   const own = yield* playTest(yield* fitTimeouts(scenario), expectation, observations);
@@ -42,7 +42,7 @@ export function* runCodeTest(
   return { name, scenario: own.scenario, settledStep: own.settledStep, finding: finding && { ...finding, test: name } };
 }
 
-function* compareWithRaft(own: TestOutcome, scenario: Scenario, expectation: Expectation): Work<CodeFinding | null> {
+function* compareWithRaft(own: TestOutcome, scenario: Scenario, expectation: Expectation): Job<CodeFinding | null> {
   const raft = yield* playTest(omit(scenario, 'code'), expectation);
   if (own.stall !== null || raft.stall !== null) return explainStall(own, raft);
 

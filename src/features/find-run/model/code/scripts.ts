@@ -1,5 +1,5 @@
 import { EDITED_CODE_SCRIPTS } from 'virtual:demonstrations';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { compileDraft } from '#languages/script/model/compile.ts';
 import { compileIfValid } from '#languages/script/model/transcription/transcribe.ts';
 import { formatRuleLines, listNonDefaultSwitches } from '#languages/script/model/writing/rule-lines.ts';
@@ -18,7 +18,7 @@ export function* tryScripts(
   subject: CodeSubject,
   observations: Observations,
   allowance: StepAllowance,
-): Work<CodeFinding | null> {
+): Job<CodeFinding | null> {
   const sources = [...listDemonstrationScripts(SYMPTOMS), ...EDITED_CODE_SCRIPTS];
   let worst: CodeFinding | null = null;
 
@@ -36,7 +36,7 @@ function adaptScript(source: string, { raft }: CodeSubject): string {
 }
 
 /** Plays a script under the code. Returns its violation or crash, with the script truncated after the failing line. */
-export function* tryScript(text: string, code: string, observations?: Observations): Work<CodeFinding | null> {
+export function* tryScript(text: string, code: string, observations?: Observations): Job<CodeFinding | null> {
   const { script } = yield* compileDraft(text, code);
   const failure = script && (yield* findFailure(script.scenario, script.world.step, Infinity, observations));
   const line = failure && findScriptLine(scenarioToSpec(failure.scenario), failure.step);

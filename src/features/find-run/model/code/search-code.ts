@@ -1,4 +1,4 @@
-import { runToCompletion, type Work, withProgress } from '#base/work.ts';
+import { type Job, runToCompletion, withProgress } from '#base/job.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { mergeSpecIntoScenario } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -25,7 +25,7 @@ export interface CodeSearchProgress {
   readonly observations: Observations;
 }
 
-type CodeSearch = Work<CodeSearchProgress, () => CodeSearchProgress>;
+type CodeSearch = Job<CodeSearchProgress, () => CodeSearchProgress>;
 
 /** Interpreted code is slower than the engine, so it gets fewer events than a custom rule. */
 const FULL_BUDGET = { timedEvents: 66_000, chosenEvents: 134_000 };

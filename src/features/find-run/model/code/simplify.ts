@@ -1,5 +1,5 @@
+import type { Job } from '#base/job.ts';
 import { weakMemoize } from '#base/memoize.ts';
-import type { Work } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterRun } from '#engine/cluster/types.ts';
 import { DeviationChecker } from '#languages/code/model/deviations/checker.ts';
@@ -17,7 +17,7 @@ const EVENTS_PER_BATCH = 50;
 const MAX_EVENTS = 20_000;
 
 /** Returns a violation or a crash in a plainer run: a script if one shows it, or else only the events that it needs. */
-export function* simplifyFinding(finding: CodeFinding): Work<CodeFinding> {
+export function* simplifyFinding(finding: CodeFinding): Job<CodeFinding> {
   const { code, script } = finding.scenario;
   if (finding.kind === 'stuck' || finding.kind === 'slower' || code === undefined || script !== undefined)
     return finding;
@@ -30,7 +30,7 @@ export function* simplifyFinding(finding: CodeFinding): Work<CodeFinding> {
   return scripted?.kind === 'unsafe' ? scripted : shortest;
 }
 
-function* shortenFinding(finding: CodeFinding): Work<CodeFinding> {
+function* shortenFinding(finding: CodeFinding): Job<CodeFinding> {
   const { kind } = finding;
   const moment = yield* removeNeedlessEvents(finding, (run, violations) =>
     kind === 'unsafe' ? violations.length > 0 : hasCodeFailed(run),
@@ -41,7 +41,7 @@ function* shortenFinding(finding: CodeFinding): Work<CodeFinding> {
 }
 
 /** Returns a forbidden step of the same kind in a run that has only the events that it needs. */
-export function* simplifyDeviation(deviation: ObservedDeviation): Work<ObservedDeviation> {
+export function* simplifyDeviation(deviation: ObservedDeviation): Job<ObservedDeviation> {
   const { kind, scenario } = deviation;
   const revealed = scenario.script === undefined ? yield* replayUntilDeviation(scenario, deviation) : null;
   if (revealed === null) return deviation;
@@ -63,7 +63,7 @@ export function* simplifyDeviation(deviation: ObservedDeviation): Work<ObservedD
 function* replayUntilDeviation(
   scenario: Scenario,
   { kind }: ObservedDeviation,
-): Work<{ deviation: ObservedDeviation; step: number } | null> {
+): Job<{ deviation: ObservedDeviation; step: number } | null> {
   const spec = scenarioToSpec(scenario);
   const run = openClusterRun(spec);
   const checker = new DeviationChecker(spec, run);
@@ -78,7 +78,7 @@ function* replayUntilDeviation(
 
 type Moment = Pick<CodeFinding, 'scenario' | 'step'>;
 
-function* removeNeedlessEvents({ scenario, step }: Moment, wanted: SearchGoalPredicate): Work<Moment | null> {
+function* removeNeedlessEvents({ scenario, step }: Moment, wanted: SearchGoalPredicate): Job<Moment | null> {
   const search = minimizeRunForGoal({ spec: scenarioToSpec(scenario), step }, wanted);
   while (!search.progress.isComplete && search.progress.events < MAX_EVENTS) {
     search.advance(EVENTS_PER_BATCH);

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { countExecutedSteps } from '#languages/code/model/language/budget.ts';
 
 /** The interpreter's steps that a program may take in all tests and stored scripts together. */
@@ -13,7 +13,7 @@ export class StepAllowance {
   }
 
   /** Returns the result of the work, or null if the allowance is exhausted before the work ends. */
-  *run<Result>(work: Work<Result>): Work<Result | null> {
+  *run<Result>(work: Job<Result>): Job<Result | null> {
     while (!this.isExhausted) {
       // Other programs may run while the work is suspended, so only the steps within `next` count.
       const stepsBefore = countExecutedSteps();

@@ -1,5 +1,5 @@
+import type { Job } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
-import type { Work } from '#base/work.ts';
 import { fitTimeouts } from './fit-timeouts.ts';
 import type { Observations } from './observations.ts';
 import { explainStall, playTest } from './play-test.ts';
@@ -31,7 +31,7 @@ export function* runSuiteTest(
   { name, goal }: PlannedTest,
   subject: CodeSubject,
   observations: Observations,
-): Work<CodeTestResult> {
+): Job<CodeTestResult> {
   const { excused } = observations;
   const { scenario, expectation } = createTestRun(name, subject, goal);
   const own = yield* playTest(yield* fitTimeouts(scenario), expectation, observations);

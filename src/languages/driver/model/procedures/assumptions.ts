@@ -1,5 +1,5 @@
 import type { ActionArguments, Instruction, InstructionKind } from '#analysis/questions/instructions.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
 import type { Remark } from '../remarks.ts';
@@ -18,7 +18,7 @@ const RECONNECTING_INSTRUCTIONS: readonly InstructionKind[] = ['heal', 'partitio
 export function* playAndExplain(
   driver: ScriptDriver,
   instruction: Instruction<keyof ActionArguments>,
-): Work<readonly Remark[] | null> {
+): Job<readonly Remark[] | null> {
   const advise = prepareAdvice(driver, instruction);
   const beforeSettling = instruction.kind === 'settle' ? driver.copy() : null;
   const mayReconnect = RECONNECTING_INSTRUCTIONS.includes(instruction.kind) && driver.skippedCandidates.size > 0;

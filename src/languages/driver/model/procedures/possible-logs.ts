@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { Server } from '#raft/server.ts';
 import type { ScriptDriver } from '../driver.ts';
@@ -8,7 +8,7 @@ import { checkStateReachability } from '../reachability/reachability.ts';
 export const MAX_ATTEMPTS_WHILE_TYPING = 20_000;
 
 /** Answers whether a run of Raft leads to logs with the terms that the servers have now. */
-export function* answerIfLogsArePossible(driver: ScriptDriver): Work {
+export function* answerIfLogsArePossible(driver: ScriptDriver): Job {
   const servers = listRaftStates(driver.run.world());
   // The search needs whole logs, and knows no membership changes.
   const isSearchable = ({ log, configuration }: Server): boolean =>

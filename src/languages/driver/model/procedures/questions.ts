@@ -7,7 +7,7 @@ import {
   mayArrive,
 } from '#analysis/logs/entry-verdict.ts';
 import type { Instruction, QuestionArguments } from '#analysis/questions/instructions.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import type { ScriptDriver } from '../driver.ts';
@@ -27,7 +27,7 @@ import { answerCanWin, explainMissingLeader, explainWhoCanWin } from './winners.
 export function* answerQuestion(
   driver: ScriptDriver,
   instruction: Instruction<keyof QuestionArguments>,
-): Work<readonly Remark[] | null> {
+): Job<readonly Remark[] | null> {
   try {
     if (instruction.kind === 'isCommitted') yield* checkCommitted(driver, instruction);
     else if (instruction.kind === 'canBeLost') yield* answerFate(driver, instruction);
@@ -77,7 +77,7 @@ function answerAtOnce<Kind extends QuickKind>(
   QUICK_ANSWERS[instruction.kind](driver, instruction);
 }
 
-function* checkCommitted(driver: ScriptDriver, { entries, claim }: QuestionArguments['isCommitted']): Work {
+function* checkCommitted(driver: ScriptDriver, { entries, claim }: QuestionArguments['isCommitted']): Job {
   const moment = driver.moment();
   const start = yield* driver.trials.surveyStart(driver.engine.spec);
   const meant = entries.flatMap((reference) => {
@@ -130,7 +130,7 @@ function findCommitment(
   return found === 'yes' && isNamesake ? 'no' : found;
 }
 
-function* explainCommitment(driver: ScriptDriver, entry: KnownEntry, answer: Commitment): Work<Remark[]> {
+function* explainCommitment(driver: ScriptDriver, entry: KnownEntry, answer: Commitment): Job<Remark[]> {
   if (answer === 'yes') {
     const aboutRival = explainCommittedRival(driver, entry);
     if (aboutRival.length > 0) return aboutRival;
@@ -169,7 +169,7 @@ function explainCommittedRival(driver: ScriptDriver, entry: KnownEntry): Remark[
   return remarks;
 }
 
-function* answerCommittedEntries(driver: ScriptDriver): Work {
+function* answerCommittedEntries(driver: ScriptDriver): Job {
   const moment = driver.moment();
   const start = yield* driver.trials.surveyStart(driver.engine.spec);
   const committedIndex = moment.committed?.index ?? 0;
@@ -192,7 +192,7 @@ function getNamesakeFate(driver: ScriptDriver, survey: LogSurvey, known: KnownEn
   return { verdict: 'unknown', entry, endings: { kept: null, lost: null }, isUntried: true };
 }
 
-function* answerFate(driver: ScriptDriver, { entries, asksIfLost }: QuestionArguments['canBeLost']): Work {
+function* answerFate(driver: ScriptDriver, { entries, asksIfLost }: QuestionArguments['canBeLost']): Job {
   const survey = yield* driver.survey();
 
   for (const entry of entries.flatMap((reference) => driver.entries.resolveAll(reference))) {

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { getRaftState, listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { type ClusterRun, ELECTION_TIMER } from '#engine/cluster/types.ts';
@@ -73,7 +73,7 @@ function listServersWithLeader(driver: ScriptDriver): ServerId[] {
   ]);
 }
 
-function observeElections(driver: ScriptDriver): Work<FreeRun<ElectionObserver>[]> {
+function observeElections(driver: ScriptDriver): Job<FreeRun<ElectionObserver>[]> {
   const withLeader = listServersWithLeader(driver);
   return runFreely(driver, FREE_RUN_OPTIONS, () => new ElectionObserver(withLeader));
 }
@@ -87,7 +87,7 @@ function copyWithoutVoteRequests(driver: ScriptDriver): ScriptDriver {
 }
 
 /** `before` is a copy of the driver from before the line. */
-export function* reportSettling(before: ScriptDriver, driver: ScriptDriver): Work<Remark[]> {
+export function* reportSettling(before: ScriptDriver, driver: ScriptDriver): Job<Remark[]> {
   const remarks = listLeaders(driver).flatMap((leader) => describeLeader(driver, leader));
 
   const freeRuns = yield* observeElections(copyWithoutVoteRequests(driver));
@@ -227,7 +227,7 @@ function hasFurtherElections(driver: ScriptDriver, runs: readonly FreeRun<Electi
  * Compares the settled state with free runs from before the line. If those end with different leaders, logs or terms,
  * says so, and names the vote requests or the timeout that the line has skipped.
  */
-function* compareWithFreeRuns(before: ScriptDriver, driver: ScriptDriver): Work<Remark[]> {
+function* compareWithFreeRuns(before: ScriptDriver, driver: ScriptDriver): Job<Remark[]> {
   const runs = yield* observeElections(before);
   const leaders = listLeaderIds(driver.run);
   const incumbents = leaders.filter((server) => !isNewLeader(driver, server));
@@ -269,7 +269,7 @@ function* compareWithFreeRuns(before: ScriptDriver, driver: ScriptDriver): Work<
  * After a line that reconnects servers, says which of them would depose a leader if `time passes` had played their
  * elections. A copy of the run plays them.
  */
-export function* reportSkippedElections(before: ScriptDriver, driver: ScriptDriver): Work<Remark[]> {
+export function* reportSkippedElections(before: ScriptDriver, driver: ScriptDriver): Job<Remark[]> {
   const remarks: Remark[] = [];
 
   for (const leader of listLeaders(driver)) {
@@ -289,7 +289,7 @@ export function* reportSkippedElections(before: ScriptDriver, driver: ScriptDriv
 }
 
 /** Whether the leader is deposed in every free run, once the server has timed out often enough to have a newer term. */
-function* wouldDepose(driver: ScriptDriver, server: ServerId, leader: Leader): Work<boolean> {
+function* wouldDepose(driver: ScriptDriver, server: ServerId, leader: Leader): Job<boolean> {
   const { role, configuration } = driver.state(server);
   if (role === 'leader' || !isVoter(configuration, server) || isInNewerTerm(driver, server, leader)) return false;
 

@@ -1,6 +1,6 @@
 import type { Clause, Instruction } from '#analysis/questions/instructions.ts';
 import { getFate } from '#analysis/questions/message-fates.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader, highestTerm } from '#engine/cluster/leader.ts';
 import type { ClusterRun, TraceEvent, WireMessage } from '#engine/cluster/types.ts';
@@ -78,7 +78,7 @@ class GoalObserver implements FreeRunObserver {
 }
 
 /** Answers in `driver`. Returns false, and answers nothing, if the instructions are not of a kind that happens by itself. */
-export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): Work<boolean> {
+export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): Job<boolean> {
   const start = driver.copy();
   const groups = listGoalGroups(start, line);
   const isWholeLine = groups.length === line.length;
@@ -491,7 +491,7 @@ class FirstWinnerObserver implements FreeRunObserver {
   }
 }
 
-export function* answerWhoWillWin(driver: ScriptDriver): Work {
+export function* answerWhoWillWin(driver: ScriptDriver): Job {
   const runs = yield* runFreely(driver, OPTIONS, () => new FirstWinnerObserver());
   const others = driver.servers.filter((server) => runs.some(({ observer }) => observer.winner === server));
   const isCertain = others.length === 1 && runs.every(({ observer }) => observer.winner !== null);

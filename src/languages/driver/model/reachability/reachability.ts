@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { majorityOf } from '#raft/configuration.ts';
 import { isAtLeastAsUpToDate } from '#raft/rules/votes.ts';
 import {
@@ -56,10 +56,7 @@ type UnreachableReason =
  * which entries. Servers only receive entries that they end up with or need as a later leader. This is complete: a
  * server with fewer new entries votes for more candidates and can still receive every entry it needs.
  */
-export function* checkStateReachability(
-  drawn: DrawnClusterState,
-  maxAttempts = MAX_ATTEMPTS,
-): Work<ReachabilityResult> {
+export function* checkStateReachability(drawn: DrawnClusterState, maxAttempts = MAX_ATTEMPTS): Job<ReachabilityResult> {
   const tree = buildLogPrefixTree(drawn.logs);
   if ('because' in tree) return { possible: false, why: tree };
   if (!canBeCommitted(tree, drawn)) {
@@ -102,8 +99,8 @@ function compactTerms(terms: readonly TermPlan[], { leader }: DrawnClusterState)
 }
 
 /** Finds the constraint without which the drawn state would be reachable. */
-function* explainUnreachable(tree: LogPrefixTree, drawn: DrawnClusterState): Work<UnreachableReason> {
-  function* isReachableWithout(part: 'committed' | 'leader' | 'currentTerms'): Work<boolean> {
+function* explainUnreachable(tree: LogPrefixTree, drawn: DrawnClusterState): Job<UnreachableReason> {
+  function* isReachableWithout(part: 'committed' | 'leader' | 'currentTerms'): Job<boolean> {
     if (drawn[part] === undefined) return false;
     return (yield* new TermPlanner(tree, { ...drawn, [part]: undefined }).plan()) !== null;
   }
@@ -143,7 +140,7 @@ const MAX_ATTEMPTS = 1_000_000;
 const ATTEMPTS_PER_YIELD = 32;
 
 /** Ends with null if there is no plan. */
-type PlanSearch = Work<readonly TermPlan[] | null>;
+type PlanSearch = Job<readonly TermPlan[] | null>;
 
 class TermPlanner {
   private readonly nodes: readonly LogTreeNode[];

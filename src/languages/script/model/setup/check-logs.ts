@@ -1,6 +1,6 @@
 import { at } from '#base/assert.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { MAX_ATTEMPTS_WHILE_TYPING } from '#languages/driver/model/procedures/possible-logs.ts';
 import {
   checkStateReachability,
@@ -15,7 +15,7 @@ import { type SetupLine, splitItems } from './lines.ts';
 let lastCheck: { readonly state: DrawnClusterState; readonly result: ReachabilityResult } | undefined;
 
 /** Searches briefly for a run of Raft that leads to a script's starting logs. Caches the last result. */
-export function* checkStartingLogs(state: DrawnClusterState): Work<ReachabilityResult> {
+export function* checkStartingLogs(state: DrawnClusterState): Job<ReachabilityResult> {
   if (lastCheck !== undefined && isDeepEqual(lastCheck.state, state)) return lastCheck.result;
 
   const result = yield* checkStateReachability(state, MAX_ATTEMPTS_WHILE_TYPING);

@@ -1,7 +1,7 @@
 import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { getFate, type MessageFate } from '#analysis/questions/message-fates.ts';
 import { at } from '#base/assert.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import type { ScriptDriver } from '#languages/driver/model/driver.ts';
 import { playsAll } from '#languages/driver/model/procedures/advice.ts';
 import type { ClientAnswers } from './client-answers.ts';
@@ -24,7 +24,7 @@ export function* serializeMoves(
   moves: readonly Move[],
   start: ScriptDriver,
   answers: ClientAnswers | null,
-): Work<PlannedInstruction[]> {
+): Job<PlannedInstruction[]> {
   const pending = moves.toSorted((a, b) => a.position - b.position);
   const instructions: PlannedInstruction[] = [];
   let driver = start;

@@ -1,6 +1,6 @@
 import type { PlannedInstruction } from '#analysis/questions/instructions.ts';
 import { findFault, getFate } from '#analysis/questions/message-fates.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { listClients } from '#engine/safety/history.ts';
 import type { ScriptDriver } from '#languages/driver/model/driver.ts';
 import type { ServerId } from '#raft/configuration.ts';
@@ -13,7 +13,7 @@ export function* mergeInstructions(
   instructions: readonly PlannedInstruction[],
   start: ScriptDriver,
   required: ReadonlySet<PlannedInstruction> = new Set(),
-): Work<PlannedInstruction[]> {
+): Job<PlannedInstruction[]> {
   // An append can be merged with its copies only once they are one instruction.
   return yield* mergeNeighbours(yield* mergeNeighbours(instructions, start, required), start, required);
 }
@@ -22,7 +22,7 @@ export function* mergeInstructions(
 export function* omitDefaults(
   instructions: readonly PlannedInstruction[],
   start: ScriptDriver,
-): Work<readonly PlannedInstruction[]> {
+): Job<readonly PlannedInstruction[]> {
   const tidied: PlannedInstruction[] = [];
   let before = start;
   for (const exact of instructions) {
@@ -45,7 +45,7 @@ function* mergeNeighbours(
   instructions: readonly PlannedInstruction[],
   start: ScriptDriver,
   required: ReadonlySet<PlannedInstruction>,
-): Work<PlannedInstruction[]> {
+): Job<PlannedInstruction[]> {
   const result: PlannedInstruction[] = [];
   let beforeLast = start;
   let driver = start;

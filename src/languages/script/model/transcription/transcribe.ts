@@ -1,5 +1,5 @@
 import { clamp } from '#base/clamp.ts';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { listServerHosts } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
@@ -38,7 +38,7 @@ export interface RunExcerpt {
 /** The story reads this many steps between two yields. */
 const STEPS_PER_SLICE = BLOCK_STEPS / 5;
 
-export function* readExcerpt(timeline: Timeline, firstStep: number, lastStep: number): Work<RunExcerpt> {
+export function* readExcerpt(timeline: Timeline, firstStep: number, lastStep: number): Job<RunExcerpt> {
   const steps: StoryStep[] = [];
   const facts: StoryFact[] = [];
 
@@ -67,7 +67,7 @@ export interface Opening extends Omit<Outline, 'instructions'> {
 }
 
 /** Returns the setup for a run. The servers keep their labels if a script accepts those as names. */
-export function* openFromStart(scenario: Scenario, timeline: Timeline, lastStep: number): Work<Opening | null> {
+export function* openFromStart(scenario: Scenario, timeline: Timeline, lastStep: number): Job<Opening | null> {
   const servers = listServerHosts(timeline.worldAt(lastStep)).map(({ address }) => address);
   const labels = servers.map((address) => getHostLabel(scenario, address));
 
@@ -88,13 +88,13 @@ export function* openFromStart(scenario: Scenario, timeline: Timeline, lastStep:
 }
 
 /** Returns the opening for lines that follow a script. Null if it has a mistake or a refused line. */
-export function* openAfterScript(text: string): Work<Opening | null> {
+export function* openAfterScript(text: string): Job<Opening | null> {
   const script = yield* compileIfValid(text);
   if (script === null || script.lines.at(-1)?.status === 'refused') return null;
   return { opening: text.trimEnd(), names: script.writtenNames, driver: script.forkDriver() };
 }
 
-export function* compileIfValid(text: string, code?: string): Work<CompiledScript | null> {
+export function* compileIfValid(text: string, code?: string): Job<CompiledScript | null> {
   const { script, problems } = yield* compileDraft(text, code);
   return problems.length === 0 ? script : null;
 }
@@ -109,7 +109,7 @@ export function* transcribe(
   detail: Detail,
   mapCommand: CommandMapper,
   interventions: Interventions | null = null,
-): Work<Outline> {
+): Job<Outline> {
   const start = timeline.worldAt(firstStep - 1);
   const skipped = interventions?.steps ?? new Set<number>();
   const tellsReplies = interventions !== null || detail >= Detail.replies;
@@ -138,13 +138,13 @@ export interface PlayedOutline {
 }
 
 /** Plays the text of an outline, as a reader of it would. Null if it has a mistake. */
-export function* playOutline(outline: Outline): Work<PlayedOutline | null> {
+export function* playOutline(outline: Outline): Job<PlayedOutline | null> {
   const text = formatOutline(outline);
   const script = yield* compileIfValid(text, getOutlineCode(outline));
   return script && { text, script, timeline: yield* replayScript(script) };
 }
 
-export function* replayScript({ scenario, world }: CompiledScript): Work<Timeline> {
+export function* replayScript({ scenario, world }: CompiledScript): Job<Timeline> {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   while (timeline.extendTo({ steps: world.step, maxSteps: STEPS_PER_SLICE }) === STEPS_PER_SLICE) yield;
   return timeline;

@@ -1,5 +1,5 @@
+import type { Job } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import type { Work } from '#base/work.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { isDecideOrder, type World } from '#engine/cluster/types.ts';
@@ -54,7 +54,7 @@ export function* writeRun(
   scenario: Scenario,
   timeline: Timeline,
   lastStep: number,
-): Work<Result<WrittenRun, Unwritable>> {
+): Job<Result<WrittenRun, Unwritable>> {
   const { spec } = timeline;
   // The text alone would run under plain Raft.
   if (spec.code !== undefined) return fail('editedCode');
@@ -111,7 +111,7 @@ function* writeWithAdoptedTerms(
   opening: Opening,
   detail: Detail,
   interventions: Interventions,
-): Work<Result<Attempt, Unwritable>> {
+): Job<Result<Attempt, Unwritable>> {
   const plain = yield* writeWithFinalState(excerpt, opening, detail, interventions);
   if (!plain.ok) return plain;
 
@@ -141,7 +141,7 @@ function* writeWithFinalState(
   opening: Opening,
   detail: Detail,
   interventions: Interventions,
-): Work<Result<Attempt, Unwritable>> {
+): Job<Result<Attempt, Unwritable>> {
   const plain = yield* writeAtDetail(excerpt, opening, detail, interventions);
   if (!plain.ok || count(plain.value, [...FINAL_STATE, 'votes']) === 0) return plain;
 
@@ -161,7 +161,7 @@ function* writeAtDetail(
   opening: Opening,
   detail: Detail,
   interventions: Interventions,
-): Work<Result<Attempt, Unwritable>> {
+): Job<Result<Attempt, Unwritable>> {
   const outline = yield* transcribe(excerpt, opening, detail, keepCommand, interventions);
   if (outline.instructions.length >= LIMITS.scriptLines) return fail('tooLong');
   if (!interventions.required.every((move) => isWritten(move, outline))) return fail('lateMessage');

@@ -1,5 +1,5 @@
 import type { EntryReference, Instruction, PlannedInstruction } from '#analysis/questions/instructions.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { findRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope, ClusterSpec } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';

@@ -1,5 +1,5 @@
 import { assert, at } from '#base/assert.ts';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { ClusterSpec } from '#engine/cluster/types.ts';

@@ -1,4 +1,4 @@
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { getRaftState, listRaftStates, listServerHosts } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
@@ -92,7 +92,7 @@ export function listQuestions({ world }: ScriptMoment): string[] {
 }
 
 /** Returns a few lines that have been tried after the script, and that Raft allows. */
-export function* listPossibleLines(script: ScriptMoment): Work<string[]> {
+export function* listPossibleLines(script: ScriptMoment): Job<string[]> {
   const { scenario, world, names, writtenNames } = script;
   const leaders = listRunningServers(world).filter(({ role }) => role === 'leader');
   const crashed = listServerHosts(world).filter(({ up }) => !up);

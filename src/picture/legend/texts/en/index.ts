@@ -312,13 +312,13 @@ export const markKinds = {
     sentence:
       'This column counts the votes of an election that has not happened: in a new term, with all servers running and connected.',
   },
-  countedSeat: {
-    name: tallies.seats.counted,
+  countedMarker: {
+    name: tallies.markers.counted,
     title: '{server} is counted ({value})',
     sentence: 'A tick on a filled circle: {server} counts towards the majority.',
   },
-  uncountedSeat: {
-    name: tallies.seats.uncounted,
+  uncountedMarker: {
+    name: tallies.markers.uncounted,
     title: '{server} is not counted ({value})',
     sentence:
       'A tick in a dashed circle: {server} has said yes, but is not counted, for example because its reply is late or lost.',
@@ -329,8 +329,8 @@ export const markKinds = {
     sentence:
       'A tick in a dashed circle: {server} has the entry, but is not counted, for example because its reply is late or lost.',
   },
-  openSeat: {
-    name: tallies.seats.open,
+  openMarker: {
+    name: tallies.markers.open,
     title: '{server} is not counted ({value})',
     sentence: 'A dot: no answer from {server} has been counted.',
   },
@@ -339,23 +339,23 @@ export const markKinds = {
     title: '{server} is not counted ({value})',
     sentence: 'A dot: {server} has no copy of the entry that counts here.',
   },
-  refusedSeat: {
-    name: tallies.seats.refused,
+  refusedMarker: {
+    name: tallies.markers.refused,
     title: '{server} says no ({value})',
     sentence: 'A cross: {server} does not give its vote.',
   },
-  repeatedSeat: {
-    name: tallies.seats.repeated,
+  repeatedMarker: {
+    name: tallies.markers.repeated,
     title: '{server} is counted more than once ({value})',
     sentence: 'The number says how often. Raft counts each voter once.',
   },
-  unfoundedSeat: {
-    name: tallies.seats.unfounded,
+  countedWithoutEvidenceMarker: {
+    name: tallies.markers.countedWithoutEvidence,
     title: '{server} is wrongly counted ({value})',
     sentence: '{server} is not a voter, did not give this vote, or had not stored the entry.',
   },
-  hiddenSeat: {
-    name: tallies.seats.hidden,
+  hiddenMarker: {
+    name: tallies.markers.hidden,
     title: '{server} is a voter ({value})',
     sentence: 'The count is hidden while the question is open.',
   },
@@ -617,11 +617,11 @@ export const markKinds = {
     name: 'Promised, but not counted',
     sentence: 'A tick in a dashed circle: {server} has promised, but its reply has not reached the proposer.',
   },
-  outbidSeat: {
+  outbidMarker: {
     name: 'Attempt rejected',
     sentence: 'A cross: {server} had already made a promise for a higher attempt.',
   },
-  silentSeat: { name: 'No reply', sentence: 'A dot: {server} has not answered this request.' },
+  silentMarker: { name: 'No reply', sentence: 'A dot: {server} has not answered this request.' },
   reportedValue: {
     name: 'Reported value',
     sentence:

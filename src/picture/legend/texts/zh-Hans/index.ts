@@ -229,13 +229,13 @@ const markKinds = {
     title: '假如 {server} 请求选票',
     sentence: '这一列统计一次尚未发生的选举：在新的任期，所有服务器都在运行且互相连通。',
   },
-  countedSeat: {
-    name: tallies.seats.counted,
+  countedMarker: {
+    name: tallies.markers.counted,
     title: '{server} 已计入（{value}）',
     sentence: '实心圆里的对勾：{server} 计入多数派。',
   },
-  uncountedSeat: {
-    name: tallies.seats.uncounted,
+  uncountedMarker: {
+    name: tallies.markers.uncounted,
     title: '{server} 未计入（{value}）',
     sentence: '虚线圆里的对勾：{server} 已同意，但未被计入，例如因为应答迟到或丢失。',
   },
@@ -244,8 +244,8 @@ const markKinds = {
     title: '{server} 未计入（{value}）',
     sentence: '虚线圆里的对勾：{server} 已有该条目，但未被计入，例如因为应答迟到或丢失。',
   },
-  openSeat: {
-    name: tallies.seats.open,
+  openMarker: {
+    name: tallies.markers.open,
     title: '{server} 未计入（{value}）',
     sentence: '小点：还没有计入 {server} 的应答。',
   },
@@ -254,23 +254,23 @@ const markKinds = {
     title: '{server} 未计入（{value}）',
     sentence: '小点：{server} 没有可以在此计入的条目副本。',
   },
-  refusedSeat: {
-    name: tallies.seats.refused,
+  refusedMarker: {
+    name: tallies.markers.refused,
     title: '{server} 不同意（{value}）',
     sentence: '叉号：{server} 不投这一票。',
   },
-  repeatedSeat: {
-    name: tallies.seats.repeated,
+  repeatedMarker: {
+    name: tallies.markers.repeated,
     title: '{server} 被重复计入（{value}）',
     sentence: '数字是计入的次数。Raft 对每个投票者只计一次。',
   },
-  unfoundedSeat: {
-    name: tallies.seats.unfounded,
+  countedWithoutEvidenceMarker: {
+    name: tallies.markers.countedWithoutEvidence,
     title: '{server} 被误计入（{value}）',
     sentence: '{server} 不是投票者，没有投这一票，或者当时没有存下该条目。',
   },
-  hiddenSeat: {
-    name: tallies.seats.hidden,
+  hiddenMarker: {
+    name: tallies.markers.hidden,
     title: '{server} 是投票者（{value}）',
     sentence: '问题尚未回答时，计数是隐藏的。',
   },
@@ -442,8 +442,8 @@ const markKinds = {
     name: '已承诺，但未计入',
     sentence: '虚线圆里的对勾：{server} 已作出承诺，但回复还没有到达提议者。',
   },
-  outbidSeat: { name: '尝试被拒绝', sentence: '叉号：{server} 已经为编号更高的尝试作出了承诺。' },
-  silentSeat: { name: '没有回复', sentence: '小点：{server} 还没有回应这个请求。' },
+  outbidMarker: { name: '尝试被拒绝', sentence: '叉号：{server} 已经为编号更高的尝试作出了承诺。' },
+  silentMarker: { name: '没有回复', sentence: '小点：{server} 还没有回应这个请求。' },
   reportedValue: {
     name: '报告的值',
     sentence: '两次计票都包含 {server}。它必须在承诺中报告自己接受过的值，提议者采用编号最高的尝试的值。',

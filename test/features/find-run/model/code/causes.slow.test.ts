@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { describeFinding } from '#features/find-run/describe/code-finding.ts';
 import { type CodeFinding, pickWorse } from '#features/find-run/model/code/finding.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
+import { runToCompletion, withProgress } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
-import { runToCompletion, withProgress } from '#base/work.ts';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import { startJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { drawRandomTest, playRandomTest, toScenario } from '#features/find-run/model/code/random-tests.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { startJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { searchCode } from '#features/find-run/model/code/search-code.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { runToCompletion } from '#base/work.ts';
+import { runToCompletion } from '#base/job.ts';
 import { listSuggestedSwitches } from '#features/find-run/model/code/implemented-switches.ts';
 import { tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { createObservations } from '#features/find-run/model/code/observations.ts';

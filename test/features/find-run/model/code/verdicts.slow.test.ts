@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { runToCompletion, withProgress } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
-import { runToCompletion, withProgress } from '#base/work.ts';
 import type { CodeFinding } from '#features/find-run/model/code/finding.ts';
 import { startJudgement, tryStoredRuns } from '#features/find-run/model/code/judge.ts';
 import { findFailure } from '#features/find-run/model/code/monitored-run.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type AsyncWork, mapProgress, runToCompletion, runToCompletionAsync, type Work } from '#base/work.ts';
+import { type AsyncJob, type Job, mapProgress, runToCompletion, runToCompletionAsync } from '#base/job.ts';
 import { startJob, type UpdateBuilder } from '#scheduler/background-job.ts';
-import { runSlice, runWork } from '#scheduler/run-work.ts';
+import { runJob, runSlice } from '#scheduler/run-job.ts';
 
 /** The fake clock advances only while work runs. */
 let nowMs = 0;
@@ -18,7 +18,7 @@ afterEach(() => {
 });
 
 /** Takes one millisecond per number. */
-function* countTo(last: number): Work<string, number> {
+function* countTo(last: number): Job<string, number> {
   for (let count = 1; count <= last; count++) {
     nowMs++;
     yield count;
@@ -26,7 +26,7 @@ function* countTo(last: number): Work<string, number> {
   return 'done';
 }
 
-async function* loadAndCountTo(last: number): AsyncWork<string, number> {
+async function* loadAndCountTo(last: number): AsyncJob<string, number> {
   return yield* countTo(await Promise.resolve(last));
 }
 
@@ -40,17 +40,17 @@ it('ends a slice when its time is up, but always advances', () => {
   expect([runSlice(work, 10).value, runSlice(work, 0).value, runSlice(work, 99).value]).toEqual([10, 11, 'done']);
 });
 
-describe.each([countTo, loadAndCountTo])('runWork with %o', (start) => {
+describe.each([countTo, loadAndCountTo])('runJob with %o', (start) => {
   it('reports the progress of each slice, and resolves to the result', async () => {
     const onProgress = vi.fn();
-    const result = runWork(start(35), { sliceMs: 10, onProgress });
+    const result = runJob(start(35), { sliceMs: 10, onProgress });
     await vi.runAllTimersAsync();
     expect([await result, onProgress.mock.calls.flat()]).toEqual(['done', [10, 20, 30]]);
   });
 
   it('throttles progress', async () => {
     const onProgress = vi.fn();
-    void runWork(start(65), { sliceMs: 10, onProgress, progressIntervalMs: 25 });
+    void runJob(start(65), { sliceMs: 10, onProgress, progressIntervalMs: 25 });
     await vi.runAllTimersAsync();
     expect(onProgress.mock.calls.flat()).toEqual([10, 40]);
   });
@@ -59,14 +59,14 @@ describe.each([countTo, loadAndCountTo])('runWork with %o', (start) => {
     const controller = new AbortController();
     const work = start(15);
     const onProgress = (): void => controller.abort();
-    expect(await runWork(work, { signal: controller.signal, sliceMs: 10, onProgress })).toBeUndefined();
+    expect(await runJob(work, { signal: controller.signal, sliceMs: 10, onProgress })).toBeUndefined();
     expect([nowMs, vi.getTimerCount()]).toEqual([10, 0]);
-    expect([await runWork(work), nowMs]).toEqual(['done', 15]);
+    expect([await runJob(work), nowMs]).toEqual(['done', 15]);
   });
 });
 
 it('a job can be paused, does not count pauses as running time, and sends its last update', async () => {
-  function* job(last: number): Work<UpdateBuilder<number>, UpdateBuilder<number>> {
+  function* job(last: number): Job<UpdateBuilder<number>, UpdateBuilder<number>> {
     for (const _ of countTo(last)) yield (spentMs) => spentMs;
     return (spentMs) => spentMs;
   }

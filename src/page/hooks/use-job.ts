@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useReducer } from 'react';
-import type { Work } from '#base/work.ts';
+import type { Job } from '#base/job.ts';
 import { whileBusy } from '#scheduler/busy.ts';
-import { delay, runSlice, runWork, SLICE_MS } from '#scheduler/run-work.ts';
+import { delay, runJob, runSlice, SLICE_MS } from '#scheduler/run-job.ts';
 import { appStore } from '../store/store.ts';
 
 /** The pause between two slices, in wall-clock ms. It is long during playback, so that the animation stays smooth. */
@@ -10,7 +10,7 @@ const PLAYING_PAUSE_MS = 250;
 /** Progress is rendered only every few slices, because a render costs about as much as a slice. */
 const PROGRESS_RENDER_INTERVAL_MS = 100;
 
-interface WorkOptions {
+interface JobOptions {
   readonly isPaused?: boolean;
   /** Length of a first slice that runs during render, so that short work never shows as pending. 0 for none. */
   readonly renderSliceMs?: number;
@@ -22,14 +22,14 @@ interface WorkOptions {
  * Runs work in time slices while the component is mounted, and re-renders it as the work progresses. Returns the result,
  * or null until there is one. `start` must be memoized, because a new function starts new work.
  */
-export function useWork<Result>(
-  start: (() => Work<Result>) | null,
-  { isPaused = false, renderSliceMs = SLICE_MS / 2, isUrgent = false }: WorkOptions = {},
+export function useJob<Result>(
+  start: (() => Job<Result>) | null,
+  { isPaused = false, renderSliceMs = SLICE_MS / 2, isUrgent = false }: JobOptions = {},
 ): Result | null {
   const [, forceRender] = useReducer((count: number) => count + 1, 0);
-  const job = useMemo(() => (start === null ? null : createJob(start(), renderSliceMs)), [start, renderSliceMs]);
+  const state = useMemo(() => (start === null ? null : createJobState(start(), renderSliceMs)), [start, renderSliceMs]);
   useEffect(() => {
-    if (job === null || job.isDone || isPaused) return;
+    if (state === null || state.isDone || isPaused) return;
     const controller = new AbortController();
     const { signal } = controller;
     const pause = (): Promise<void> => {
@@ -38,26 +38,26 @@ export function useWork<Result>(
     };
     const options = { signal, pause, onProgress: forceRender, progressIntervalMs: PROGRESS_RENDER_INTERVAL_MS };
     void whileBusy(pause())
-      .then(() => runWork(job.work, options))
+      .then(() => runJob(state.job, options))
       .then(() => signal.aborted || forceRender());
     return () => controller.abort();
-  }, [job, isPaused, isUrgent]);
-  return job?.result ?? null;
+  }, [state, isPaused, isUrgent]);
+  return state?.result ?? null;
 }
 
 /** Work that keeps its result, since a generator returns it only once. */
-interface Job<Result> {
-  readonly work: Work;
+interface JobState<Result> {
+  readonly job: Job;
   result: Result | null;
   isDone: boolean;
 }
 
-function createJob<Result>(work: Work<Result>, firstSliceMs: number): Job<Result> {
-  function* keepResult(): Work {
-    job.result = yield* work;
-    job.isDone = true;
+function createJobState<Result>(job: Job<Result>, firstSliceMs: number): JobState<Result> {
+  function* keepResult(): Job {
+    state.result = yield* job;
+    state.isDone = true;
   }
-  const job: Job<Result> = { work: keepResult(), result: null, isDone: false };
-  if (firstSliceMs > 0) runSlice(job.work, firstSliceMs);
-  return job;
+  const state: JobState<Result> = { job: keepResult(), result: null, isDone: false };
+  if (firstSliceMs > 0) runSlice(state.job, firstSliceMs);
+  return state;
 }

@@ -11,16 +11,17 @@ import {
 } from '../marks/mark.ts';
 
 /**
- * `uncounted` has given its vote or has the entry, and is not in the count. `repeated` and `unfounded` are counted under
+ * `uncounted` has given its vote or has the entry, and is not in the count. `repeated` and `countedWithoutEvidence` are counted under
  * a broken rule. `hidden` is a voter while a question is open.
  */
-export type SeatState = 'counted' | 'repeated' | 'unfounded' | 'uncounted' | 'refused' | 'open' | 'hidden';
+export type TallyMarkerState =
+  'counted' | 'repeated' | 'countedWithoutEvidence' | 'uncounted' | 'refused' | 'open' | 'hidden';
 
-/** The radius of the seat that the tick's path fits. */
+/** The radius of the marker that the tick's path fits. */
 const TICK_RADIUS = 10;
 
-/** Draws a server's seat in a tally, centred on (0, 0). */
-export function drawSeat(state: SeatState, term: number, radius: number, times = 2): FigureMark[] {
+/** Draws a server's marker in a tally, centred on (0, 0). */
+export function drawTallyMarker(state: TallyMarkerState, term: number, radius: number, times = 2): FigureMark[] {
   const filled = circleMark(radius, { fill: `term-${term}`, stroke: `edge-${term}`, thickness: 1.2 });
   const withSign = (sign: string): FigureMark[] => [
     filled,
@@ -35,7 +36,7 @@ export function drawSeat(state: SeatState, term: number, radius: number, times =
       return [filled, drawTick(`on-term-${term}`)];
     case 'repeated':
       return withSign(String(times));
-    case 'unfounded':
+    case 'countedWithoutEvidence':
       return withSign('!');
     case 'uncounted':
       return [
@@ -51,8 +52,8 @@ export function drawSeat(state: SeatState, term: number, radius: number, times =
   }
 }
 
-/** Draws the rounded band behind a column of seats, given the middles of the first and the last. */
-export function drawSeatTrack(x: number, firstY: number, lastY: number, radius: number): FigureMark {
+/** Draws the rounded band behind a column of markers, given the middles of the first and the last. */
+export function drawMarkerTrack(x: number, firstY: number, lastY: number, radius: number): FigureMark {
   const height = lastY - firstY + 2 * radius;
   return {
     kind: 'rect',

@@ -1,4 +1,4 @@
-import type { AsyncWork, Work } from '#base/work.ts';
+import type { AsyncJob, Job } from '#base/job.ts';
 import { markBusy } from './busy.ts';
 import { setPageTimeout, unlessPageEnds } from './page-lifetime.ts';
 
@@ -7,12 +7,12 @@ export const SLICE_MS = 10;
 
 /** Advances work at least once, and then until it ends or `sliceMs` have passed. Returns its last yield or its result. */
 export function runSlice<Result, Progress>(
-  work: Work<Result, Progress>,
+  job: Job<Result, Progress>,
   sliceMs = SLICE_MS,
 ): IteratorResult<Progress, Result> {
   const untilMs = performance.now() + sliceMs;
-  let next = work.next();
-  while (next.done !== true && performance.now() < untilMs) next = work.next();
+  let next = job.next();
+  while (next.done !== true && performance.now() < untilMs) next = job.next();
   return next;
 }
 
@@ -34,16 +34,16 @@ export interface RunOptions<Progress> {
  * Runs work in time slices, the first of them at once. Resolves to its result, or to undefined if the signal aborts it.
  * Aborted work is left suspended, so that another call can resume it. Work also stops when the page ends.
  */
-export function runWork<Result, Progress>(
-  work: Work<Result, Progress> | AsyncWork<Result, Progress>,
+export function runJob<Result, Progress>(
+  job: Job<Result, Progress> | AsyncJob<Result, Progress>,
   options: RunOptions<Progress> & { readonly signal: AbortSignal },
 ): Promise<Result | undefined>;
-export function runWork<Result, Progress>(
-  work: Work<Result, Progress> | AsyncWork<Result, Progress>,
+export function runJob<Result, Progress>(
+  job: Job<Result, Progress> | AsyncJob<Result, Progress>,
   options?: RunOptions<Progress>,
 ): Promise<Result>;
-export async function runWork<Result, Progress>(
-  work: Work<Result, Progress> | AsyncWork<Result, Progress>,
+export async function runJob<Result, Progress>(
+  job: Job<Result, Progress> | AsyncJob<Result, Progress>,
   options: RunOptions<Progress> & { readonly signal?: AbortSignal } = {},
 ): Promise<Result | undefined> {
   const { signal, sliceMs = SLICE_MS, pause = delay, onProgress, progressIntervalMs = 0 } = options;
@@ -54,7 +54,7 @@ export async function runWork<Result, Progress>(
   const endBusy = markBusy();
   try {
     while (!isAborted()) {
-      const next = Symbol.asyncIterator in work ? await unlessPageEnds(work.next()) : runSlice(work, sliceMs);
+      const next = Symbol.asyncIterator in job ? await unlessPageEnds(job.next()) : runSlice(job, sliceMs);
       if (isAborted()) break;
       if (next.done === true) return next.value;
 

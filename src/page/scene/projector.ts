@@ -4,7 +4,14 @@ import { type FieldName, listFields, pickFields } from '../store/fields.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { EMPTY_PLACE, inCurrentMode } from '../store/place.ts';
 import { followOtherWindow } from '../store/scene/scene-actions.ts';
-import { applyPlace, appStore, capturePlace, currentTimeline, isAudienceWindow, seekToCursor } from '../store/store.ts';
+import {
+  appStore,
+  capturePlace,
+  changePlace,
+  currentTimeline,
+  isProjectorWindow,
+  seekToCursor,
+} from '../store/store.ts';
 import {
   loadPlaceDependencies,
   restorePlace,
@@ -21,13 +28,13 @@ import { updateOverlay } from '../store/view/presentation-overlay.ts';
  */
 const CHANNEL = getStorageKey('audience');
 
-const SHARED_PLACE_FIELDS = listFields(['work', 'view'], 'audience');
-const SHARED_PLAYBACK_FIELDS = listFields(['transient'], 'audience');
+const SHARED_PLACE_FIELDS = listFields(['document', 'view'], 'projector');
+const SHARED_PLAYBACK_FIELDS = listFields(['transient'], 'projector');
 
 interface ShowMessage {
   readonly kind: 'show';
   readonly place: StoredPlace;
-  readonly playback: Pick<AppState, FieldName<'transient', 'audience'>>;
+  readonly playback: Pick<AppState, FieldName<'transient', 'projector'>>;
   /** When the sender was last used, by the clock that both windows share. */
   readonly usedAtMs: number;
 }
@@ -40,7 +47,7 @@ const BATCH_DELAY_MS = 40;
 const TAKE_LEAD_EVENT = 'raftlight-lead';
 
 /** Opens the window for the projector. Returns false if the browser blocks it, as it does without a click. */
-export function openAudienceWindow(): boolean {
+export function openProjectorWindow(): boolean {
   const url = `${location.href.replace(/#.*$/, '')}#/scene/first-election?m=stage&p=follow`;
   return window.open(url, 'raftlight-room', 'popup') !== null;
 }
@@ -56,7 +63,7 @@ export function takeWindowSyncLead(): void {
 export function syncPresentationWindows(): () => void {
   const channel = new BroadcastChannel(CHANNEL);
   const send = (message: SyncMessage): void => channel.postMessage(message);
-  const isSpeaker = !isAudienceWindow(appStore.getState());
+  const isSpeaker = !isProjectorWindow(appStore.getState());
   let leads = isSpeaker;
   let usedAtMs = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -127,7 +134,7 @@ function show({ place: stored, playback: { glide, ...playback } }: ShowMessage):
   if (received === null) return;
 
   const place = inCurrentMode(withSharedFields(received.runId === own.runId ? own : EMPTY_PLACE, received), own);
-  if (inOpenRun === null) applyPlace(place);
+  if (inOpenRun === null) changePlace({ place, history: 'skip' });
 
   const { cursor } = place;
   currentTimeline(appStore.getState()).extendTo({ steps: Math.max(cursor.step, glide?.from.step ?? 0) });

@@ -1,7 +1,7 @@
 import { act, renderHook } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Work } from '#base/work.ts';
-import { useWork } from '#page/hooks/use-work.ts';
+import type { Job } from '#base/job.ts';
+import { useJob } from '#page/hooks/use-job.ts';
 
 /** The fake clock advances only while work runs. */
 let nowMs = 0;
@@ -17,7 +17,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-function workUntil(endMs: number): () => Work<string> {
+function workUntil(endMs: number): () => Job<string> {
   return function* () {
     for (; nowMs < endMs; nowMs++) yield;
     return 'done';
@@ -26,12 +26,12 @@ function workUntil(endMs: number): () => Work<string> {
 
 it('returns the result of short work in the first render', () => {
   const start = workUntil(2);
-  expect(renderHook(() => useWork(start)).result.current).toBe('done');
+  expect(renderHook(() => useJob(start)).result.current).toBe('done');
 });
 
 it('does nothing while paused, and then finishes long work', async () => {
   const start = workUntil(50);
-  const { result, rerender } = renderHook((isPaused) => useWork(start, { isPaused, renderSliceMs: 0 }), {
+  const { result, rerender } = renderHook((isPaused) => useJob(start, { isPaused, renderSliceMs: 0 }), {
     initialProps: true,
   });
   await act(() => vi.runAllTimersAsync());
@@ -43,7 +43,7 @@ it('does nothing while paused, and then finishes long work', async () => {
 
 it('stops when the component unmounts', async () => {
   const start = workUntil(50);
-  renderHook(() => useWork(start, { renderSliceMs: 0 })).unmount();
+  renderHook(() => useJob(start, { renderSliceMs: 0 })).unmount();
   await vi.runAllTimersAsync();
   expect(nowMs).toBe(0);
 });
