@@ -1,4 +1,5 @@
 import { markKinds } from '#picture/legend/texts/en/index.ts';
+import { messageCard } from '#picture/legend/texts/en/message-card.ts';
 import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS } from './moments.ts';
@@ -12,7 +13,7 @@ test.beforeEach(async ({ page }) => {
 test('the pointer gets from a message to its card, and drops the message there', async ({ page }) => {
   const { x, y } = await findClickPoint(page, messageTarget(1, 3));
   await page.mouse.move(x, y);
-  const card = page.getByRole('dialog', { name: en.messageCard.title(en.nouns.heartbeat, 'S1', 'S3') });
+  const card = page.getByRole('dialog', { name: messageCard.title(en.nouns.heartbeat, 'S1', 'S3') });
   await expect(card).toContainText('prevLogIndex');
   await page.mouse.move(1, 1);
   await expect(card).toBeHidden();

@@ -57,7 +57,7 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
 
   const { message, from, to } = envelope;
   const hidden = getHiddenValues(store);
-  const labels = texts.messageCard;
+  const labels = getMarkTexts(store.language).messageCard;
   const title = labels.title(getMessageName(message, texts, hidden), name(from), name(to));
   const { spec } = currentTimeline(store);
   const { kind } = getMessageMeaning(envelope, getPayloadAppearance(message, { spec, texts, name, hidden }));
@@ -159,7 +159,9 @@ function describeDelivery(envelope: ClusterEnvelope, { world, store, texts }: Co
   if (world.hosts.some(({ inbox }) => inbox.some((item) => item === envelope))) return fates.waiting;
   if (envelope.held) return fates.held;
   if (envelope.doomed) return fates.doomed;
-  return texts.messageCard.arrivesIn(usToMs(Math.max(0, envelope.arriveAtUs - store.cursor.atUs)).toFixed(1));
+  return getMarkTexts(store.language).messageCard.arrivesIn(
+    usToMs(Math.max(0, envelope.arriveAtUs - store.cursor.atUs)).toFixed(1),
+  );
 }
 
 /** Handles a key press in the card. Returns false if the key should go to the page instead. */

@@ -1,8 +1,8 @@
 import { US_PER_SECOND } from '#base/time.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
+import { getMarkTexts } from '#picture/legend/texts/index.ts';
 import { findProducingStep } from '#story/origins.ts';
-import { getTexts } from '#texts/index.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { simulateAhead } from '#timeline/playback/look-ahead.ts';
 import { openPane } from '../layout/panes.ts';
@@ -36,5 +36,5 @@ export function goToArrival(envelope: ClusterEnvelope): void {
   const step = transits.find((transit) => isSameMessage(transit.envelope, envelope))?.endStep ?? null;
 
   if (step !== null && step <= findSteppingLimit(state)) showEvent(step);
-  else state.setNotice({ kind: 'info', text: getTexts(state.language).messageCard.noArrival });
+  else state.setNotice({ kind: 'info', text: getMarkTexts(state.language).messageCard.noArrival });
 }

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { messageCard } from '#picture/legend/texts/en/message-card.ts';
 import { en } from '#texts/en/index.ts';
 import { atLevel, sampleSize, thinCases } from '../../level.ts';
 import { expect, test } from '../fixture.ts';
@@ -107,7 +108,7 @@ test.describe(() => {
 
         const isSelected = () => lowest.evaluate((message) => message.matches('.selected'));
         for (let turns = 0; turns < left && !(await isSelected()); turns++)
-          await card.getByRole('button', { name: en.messageCard.next }).tap();
+          await card.getByRole('button', { name: messageCard.next }).tap();
         expect(await isSelected()).toBe(true);
 
         await card.getByRole('button', { name: en.menus.drop }).tap();

@@ -10,6 +10,7 @@ import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { appStore } from '#page/store/store.ts';
 import { openMenu } from '#page/store/view/open-menu.ts';
+import { messageCard } from '#picture/legend/texts/en/message-card.ts';
 import { Log } from '#raft/log.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
@@ -39,7 +40,7 @@ beforeEach(() => {
 it('shows the fields of Figure 2, and drops the message with a second click', async () => {
   play();
   await userEvent.click(heartbeat());
-  expect(card()).toHaveAccessibleName(en.messageCard.title(en.nouns.heartbeat, 'S1', 'S2'));
+  expect(card()).toHaveAccessibleName(messageCard.title(en.nouns.heartbeat, 'S1', 'S2'));
   const fields = within(card()).getAllByRole('term');
   expect(fields.map(({ textContent }) => textContent).join(' ')).toBe(
     'term leaderId prevLogIndex prevLogTerm entries[] leaderCommit',
@@ -64,7 +65,7 @@ it('pauses the run while the pointer is on a message, and resumes it afterwards'
 it('opens on focus, takes the focus on Enter and gives it back on Escape', async () => {
   act(() => screen.getByRole('button', { name: /^S2, / }).focus());
   await userEvent.keyboard('{Tab}');
-  expect(card()).toHaveAccessibleName(en.messageCard.title(en.nouns.heartbeat, 'S1', 'S2'));
+  expect(card()).toHaveAccessibleName(messageCard.title(en.nouns.heartbeat, 'S1', 'S2'));
   expect(heartbeat()).toHaveFocus();
   await userEvent.keyboard('{Enter}{Tab}');
   expect(within(card()).getByRole('button', { name: en.menus.drop })).toHaveFocus();
@@ -76,8 +77,8 @@ it('opens on focus, takes the focus on Enter and gives it back on Escape', async
 it('pages through the messages of a crowd, and acts on the one shown', async () => {
   const refs = messagesInFlight(world()).filter(({ from }) => from === 1);
   act(() => openMenu({ kind: 'messages', refs }, { x: 0, y: 0 }));
-  await userEvent.click(screen.getByRole('button', { name: en.messageCard.next }));
-  expect(card()).toHaveTextContent(en.messageCard.position(2, 4));
+  await userEvent.click(screen.getByRole('button', { name: messageCard.next }));
+  expect(card()).toHaveTextContent(messageCard.position(2, 4));
   await userEvent.click(screen.getByRole('button', { name: en.menus.hold }));
   expect(messagesInFlight(world()).flatMap(({ held, to }) => (held ? [to] : []))).toEqual([refs[1]?.to]);
 });
@@ -147,10 +148,10 @@ it('leads to the message’s sending and to its arrival', async () => {
     await userEvent.click(within(card()).getByRole('button', { name }));
   };
 
-  await follow(en.messageCard.toArrival('S2'));
+  await follow(messageCard.toArrival('S2'));
   await waitFor(() => expect(app().cursor.atUs).toBe(envelope?.arriveAtUs));
   expect(timeline().index.server(app().cursor.step)).toBe(2);
 
-  await follow(en.messageCard.toSending('S1'));
+  await follow(messageCard.toSending('S1'));
   await waitFor(() => expect(app().cursor.step).toBe(envelope?.sentStep));
 });

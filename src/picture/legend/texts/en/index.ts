@@ -1,4 +1,5 @@
 import { tallies } from '#texts/en/tallies.ts';
+import { messageCard } from './message-card.ts';
 
 /**
  * Every kind of mark. The legend lists its `name`. A card shows its `title`, or else its name, and its `sentence`.
@@ -668,4 +669,4 @@ export const markKinds = {
   },
 } as const;
 
-export const messages = { markKinds };
+export const messages = { markKinds, messageCard };

@@ -1,6 +1,7 @@
 import type { Translated } from '#texts/template.ts';
 import { tallies } from '#texts/zh-Hans/tallies.ts';
 import type { messages as english } from '../en/index.ts';
+import { messageCard } from './message-card.ts';
 
 const markKinds = {
   leader: {
@@ -469,6 +470,6 @@ const markKinds = {
   },
 } as const;
 
-const own = { markKinds };
+const own = { markKinds, messageCard };
 
 export const messages = own satisfies Translated<typeof english, typeof own>;
