@@ -1,6 +1,7 @@
-import type { IncomingMessage } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import sirv from 'sirv';
-import type { Connect } from 'vite';
+
+type Middleware = (request: IncomingMessage, response: ServerResponse, next: () => void) => void;
 
 /** The addresses that only the full build has. */
 const FULL_BUILD_PATH = /^\/(article|manual|scene\/|raftlight\.html|sitemap\.xml)/;
@@ -23,7 +24,7 @@ function isPageVisit({ url = '', headers }: IncomingMessage): boolean {
  * Returns a middleware for the files that `build` is writing into a folder. Until that resolves, to whether it has
  * succeeded, a visitor gets a page that reloads itself, and any other request waits.
  */
-export function serveFullBuild(folder: string, build: Promise<boolean>): Connect.NextHandleFunction {
+export function serveFullBuild(folder: string, build: Promise<boolean>): Middleware {
   let isBuilding = true;
   const succeeded = build.finally(() => {
     isBuilding = false;

@@ -42,9 +42,7 @@ test('a page that is still being built says so, and opens by itself', async ({ p
     'dist',
     once(build, 'done').then(() => true),
   );
-  const server = createHttpServer(
-    (request, response) => void serve(request, response, () => response.writeHead(404).end()),
-  );
+  const server = createHttpServer((request, response) => serve(request, response, () => response.writeHead(404).end()));
   await once(server.listen(0, '127.0.0.1'), 'listening');
 
   try {

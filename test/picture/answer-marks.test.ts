@@ -35,7 +35,7 @@ it('at an answer, only the entries that it does not use recede', async () => {
 
 it('the votes that a candidate would get have the colour of its own term', async () => {
   const seat = flatten(await drawAnswer('logs', 'old-term-trap', 9)).find(
-    ({ className }) => className === 'seat seat-counted',
+    ({ className }) => className === 'tally-marker marker-counted',
   );
   expect(seat).toHaveProperty('marks.0.fill', 'term-5');
 });

@@ -16,13 +16,13 @@ function readTable(input: FigureInput) {
     texts: readTexts(marks),
     tallies: columns.map((column) => readTexts([column]).join(' / ')),
     seats: columns.map((column) =>
-      flatten([column]).flatMap((mark) => /^seat seat-(.*)/.exec(mark.className ?? '')?.[1] ?? []),
+      flatten([column]).flatMap((mark) => /^tally-marker marker-(.*)/.exec(mark.className ?? '')?.[1] ?? []),
     ),
-    meanings: select('seat').map(({ meaning }) => meaning),
+    meanings: select('tally-marker').map(({ meaning }) => meaning),
     spoken: columns.map(({ attributes }) => attributes?.['aria-label']),
     line: readTexts(select('tally-pair')).join(' '),
     connectors: select('connector').length,
-    redSeats: select('seat-at-fault').length,
+    redSeats: select('marker-at-fault').length,
     redTexts: readTexts(flatten(columns).filter((mark) => mark.kind === 'text' && mark.ink === 'violation')),
     counts: select('stored-count').map(({ attributes }) => attributes?.['aria-label']),
   };

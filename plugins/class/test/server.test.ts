@@ -197,7 +197,7 @@ describe('the command', () => {
     expect(listServerUrls('::1', 4176, networks)).toEqual(['http://[::1]:4176/']);
     const said = formatStartupMessage('http://127.0.0.1:4175/open', '0.0.0.0', 4176, addresses, false);
     expect(said).toMatch(/127\.0\.0\.1 only.*port 4176 of 0\.0\.0\.0, which means every network.*192\.0\.2\.20/s);
-    expect(said).toContain('A playlist from another address or port');
+    expect(said).toContain('A lecture from another address or port');
   });
 
   it('listens on this computer only, unless a host is given', async () => {

@@ -92,7 +92,8 @@ export const lectureFeature: Feature = {
   },
   headline: getWhatIfHeadline,
   openLink: (place, { afterOpen }) => {
-    afterOpen(() => showContents(isLectureOpening(place)));
+    const opensContents = isLectureOpening(place);
+    if (opensContents || appStore.getState().areContentsOpen) afterOpen(() => showContents(opensContents));
     return place;
   },
   onArrowKey: (direction) => {

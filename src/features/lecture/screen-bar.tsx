@@ -5,7 +5,7 @@ import { useTexts } from '#page/store/texts.ts';
 /** The top bar of a screen that takes the place of the app. */
 export function ScreenBar({ start, children }: { readonly start: ReactNode; readonly children?: ReactNode }) {
   return (
-    <header className="topbar lecture-bar">
+    <header className="topbar lecture-bar" data-wraps={children !== undefined || undefined}>
       <div className="topbar-start">
         <HomeLink />
         {start}

@@ -273,7 +273,10 @@ function Diagram() {
   const maskOpacity = useAppState(getMaskOpacity);
   const { selected, cones, ofSelected } = useHighlights({ timeline, step }, stamps, !playing && !asking);
   const pausedUs = useAppState((state) => (state.playing ? null : state.cursor.atUs));
-  const labels = pausedUs === null ? null : splitLabelsAtCursor(picture.labels, timeToX(frame, pausedUs));
+  const labels =
+    pausedUs === null
+      ? { below: picture.labels, above: [] }
+      : splitLabelsAtCursor(picture.labels, timeToX(frame, pausedUs));
   const effects = showsFuture ? ofSelected : null;
 
   const times = text.range(formatMs(xToTime(frame, frame.left)), formatMs(xToTime(frame, frame.right)));
@@ -315,7 +318,7 @@ function Diagram() {
             <ProtocolAccents {...{ frame, timeline, step, stamps, slants, stations, above }} />
           )}
           {!playing && <DiagramHighlights {...{ frame, timeline, step, slants }} cones={ofSelected} />}
-          <MemoizedMarks marks={labels?.below ?? picture.labels} />
+          <MemoizedMarks marks={labels.below} />
           <SvgMarks marks={initialStamps} />
           {!playing && <TimeoutMark frame={frame} />}
           {!asking && <ClaimRows frame={frame} timeline={timeline} />}
@@ -330,7 +333,7 @@ function Diagram() {
           <rect className="st-spot" width={2 * HIT_RADIUS} height={2 * HIT_RADIUS} />
         </SvgCanvas>
         <TimeCursor frame={frame} futureOpacity={maskOpacity} />
-        {labels !== null && labels.above.length > 0 && (
+        {labels.above.length > 0 && (
           <SvgCanvas className="st-above" {...size}>
             <SvgMarks marks={labels.above} />
           </SvgCanvas>

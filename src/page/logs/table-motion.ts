@@ -35,7 +35,7 @@ function easeTallyMarkers(before: RenderedTable, after: RenderedTable, easer: Ea
   for (const marker of after.markers) {
     if (before.markers.includes(marker)) continue;
 
-    const isDecided = after.step > before.step && !marker.matches('.seat-open, .seat-uncounted');
+    const isDecided = after.step > before.step && !marker.matches('.marker-open, .marker-uncounted');
     if (isDecided) easer.play([...marker.children], { transform: ['scale(0.2)', 'scale(1.3)', 'none'] }, 'change');
     else easer.fadeIn([marker], 'fade');
   }
@@ -56,7 +56,7 @@ export function useTableMotion(moment: TableMoment): RefObject<HTMLDivElement | 
 
     const before = rendered.current;
     const { source, scriptDraft } = appStore.getState();
-    const after = { ...moment, source, scriptDraft, discLines, markers: [...frame.querySelectorAll('.seat')] };
+    const after = { ...moment, source, scriptDraft, discLines, markers: [...frame.querySelectorAll('.tally-marker')] };
     rendered.current = after;
     if (before === null) return;
 

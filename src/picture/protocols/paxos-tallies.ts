@@ -200,7 +200,7 @@ function drawTally(tally: PaxosTally, column: number, context: Context): FigureM
       marks.push(captionAt(0, LINE_HEIGHT, comparison, { ...STRONG, ink: 'accent-text', hasHalo: true }));
     }
     return groupAt({ x, y: getMarkerY(address, context) }, marks, {
-      className: `marker seat-${state}`,
+      className: `tally-marker marker-${state}`,
       meaning: { kind: MARKER_KINDS[state], server: address, value: texts.notes.attempt(attempt.number) },
     });
   });

@@ -169,5 +169,5 @@ test('a lost copy is red, and the lawful vote after it is not', () => {
       .slice(0, copiesEnd)
       .filter(isRed)
       .map(({ className }) => className),
-  ).toEqual(['seat-at-fault']);
+  ).toEqual(['marker-at-fault']);
 });

@@ -100,16 +100,16 @@ it('ends the easing of cells when a question opens', async () => {
   expect(listEased('.log-cell *')).not.toEqual([]);
 
   for (let stops = 0; stops < 5 && !isAwaitingAnswer(app()); stops++) goToNextStop();
-  expect(listEased('.log-cell *, .seat *, .leaving-entry')).toEqual([]);
+  expect(listEased('.log-cell *, .tally-marker *, .leaving-entry')).toEqual([]);
 });
 
 it('fills only the seat of the vote that arrives', () => {
   seekToFirstEvent('VoteDecided');
   render(<LogsView />);
   setReducedMotion(false);
-  for (let steps = 0; steps < 20 && document.querySelectorAll('.seat-counted').length < 2; steps++)
+  for (let steps = 0; steps < 20 && document.querySelectorAll('.marker-counted').length < 2; steps++)
     seekStep(app().cursor.step + 1);
-  expect(listEased('.seat-counted > circle')).toHaveLength(1);
+  expect(listEased('.marker-counted > circle')).toHaveLength(1);
 });
 
 it('moves the cells from their old places when the table needs another column', () => {

@@ -26,7 +26,7 @@ it('hides who is counted during a question, and then connectors the shared voter
   goToNextStop(7);
   render(<LivePicture />);
   expect(await screen.findByRole('img', { name: /^S3, term 2, votes: \? of 3; S1: voter/ })).toBeInTheDocument();
-  expect(document.querySelector('.seat-counted, .connector')).toBeNull();
+  expect(document.querySelector('.marker-counted, .connector')).toBeNull();
 
   goToNextStop();
   expect(await screen.findByText('S2 voted for S1, and refused S3')).toBeInTheDocument();

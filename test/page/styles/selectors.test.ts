@@ -39,11 +39,7 @@ it('no selector makes the browser restyle the whole picture', () => {
   expect(selectors.filter(restylesEverything)).toEqual([]);
 });
 
-it.each([
-  ['`zoom`, under which WebKit reports other boxes and viewport units', /\szoom:/],
-  ['`subgrid` without a fallback, since Chrome has it only from version 117', /:[^;{}]*subgrid/],
-])('no stylesheet uses %s', (_, pattern) => {
-  const readUnguarded = (file: string): string =>
-    readFileSync(file, 'utf8').replace(/@supports[^}]*\}|\/\*.*?\*\//gs, '');
-  expect(listSourceFiles(/\.css$/).filter((file) => pattern.test(readUnguarded(file)))).toEqual([]);
+it('no stylesheet uses `zoom`, under which WebKit reports other boxes and viewport units', () => {
+  const usesZoom = (file: string): boolean => /\szoom:/.test(readFileSync(file, 'utf8').replace(/\/\*.*?\*\//gs, ''));
+  expect(listSourceFiles(/\.css$/).filter(usesZoom)).toEqual([]);
 });

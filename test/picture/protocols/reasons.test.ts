@@ -123,7 +123,7 @@ describe('Paxos with five servers', () => {
 
   it('compares a refused attempt with the promise that blocks it', () => {
     const input = play({ protocol: 'paxos' }, 5, [act(5, 'S1', 'propose y=7'), act(20, 'S4', 'propose y=8')], 36);
-    expect(readReason('logs', input, 'seat-refused')).toBe('1 < 4 1 < 4 1 < 4 1 < 4');
+    expect(readReason('logs', input, 'marker-refused')).toBe('1 < 4 1 < 4 1 < 4 1 < 4');
   });
 });
 
