@@ -4,6 +4,7 @@ import { getSolution } from '#features/build-raft/model/solution.ts';
 import { messages as findRun } from '#features/find-run/texts/en/index.ts';
 import { messages as grading } from '#features/grading/texts/en/index.ts';
 import { labels as gradingLabels } from '#features/grading/texts/en/labels.ts';
+import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { en } from '../english.ts';
 import { editCode } from '../languages/code/programs.ts';
@@ -31,7 +32,7 @@ const STARTERS: Readonly<Record<string, (open: Open, page: Page) => Promise<unkn
   },
   grading: async (open, page) => {
     const root = await open('#/teach');
-    await press(root, 'Choose…');
+    await press(root, lectures.homework.set);
     await press(root, gradingLabels.grade);
     const choosing = page.waitForEvent('filechooser');
     await press(root, grading.grading.chooseFiles);

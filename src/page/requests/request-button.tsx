@@ -14,7 +14,10 @@ interface Props extends AriaAttributes {
   readonly children: ReactNode;
 }
 
-/** A button inside a drawing. Its input does not reach the drawing, where a click would select or seek. */
+/**
+ * A button inside a drawing: an area that lies beneath its marks, and whose label describes them. Its input does not
+ * reach the drawing, where a click would select or seek.
+ */
 export function DrawnButton({ label, box, onPress, children, ...aria }: Props) {
   const press = (event: SyntheticEvent): void => {
     event.preventDefault();
@@ -27,10 +30,12 @@ export function DrawnButton({ label, box, onPress, children, ...aria }: Props) {
 
   const buttonProps = { ...ariaRoleProps('button', label, aria), tabIndex: 0, onClick: press, onKeyDown: pressOnKey };
   return (
-    <g className="drawn-button" {...buttonProps}>
-      <rect className="drawn-button-area" {...box} rx={4} />
-      {children}
-    </g>
+    <>
+      <rect className="drawn-button" {...box} rx={4} {...buttonProps} />
+      <g aria-hidden pointerEvents="none">
+        {children}
+      </g>
+    </>
   );
 }
 

@@ -6,6 +6,7 @@ import { messages as labMessages } from '#features/build-raft/texts/en/index.ts'
 import { labels as labLabels } from '#features/build-raft/texts/en/labels.ts';
 import { messages } from '#features/grading/texts/en/index.ts';
 import { labels } from '#features/grading/texts/en/labels.ts';
+import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { waitUntilIdle } from '../../browser/idle.ts';
@@ -34,7 +35,7 @@ async function chooseFiles(page: Page, button: string, path: string): Promise<vo
 
 test('homework goes from the students’ link to a grade book that equals the command line’s', async ({ page }) => {
   await page.goto('./#/teach');
-  await press(page, 'Choose…');
+  await press(page, lectures.homework.set);
   await press(page, labLabels.homework);
   await page.getByLabel(build.homework.dueStep).selectOption('3');
   await page.goto(await page.getByRole('textbox', { name: build.homework.link }).inputValue());
@@ -57,7 +58,7 @@ test('homework goes from the students’ link to a grade book that equals the co
   );
 
   await page.goto('./#/teach');
-  await press(page, 'Choose…');
+  await press(page, lectures.homework.set);
   await press(page, labels.grade);
   const starting = page.waitForEvent('worker');
   await chooseFiles(page, grading.chooseFiles, archive);
