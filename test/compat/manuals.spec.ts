@@ -17,11 +17,10 @@ import {
 import { CURRENT, readRecords } from './releases.ts';
 
 /** No manual has named these aliases of `npm run more`. */
-const WITHDRAWN_ALIASES = new Set(
-  'icons bench:beside bench:page bench:logs models harm rings swarm paxos pictures engines whynot viewers month outlook try:package'.split(
-    ' ',
-  ),
-);
+const WITHDRAWN_ALIASES =
+  'icons bench:beside bench:page bench:logs models harm rings swarm paxos pictures engines whynot viewers month outlook try:package';
+/** The page "Upgrading" says that `test:core` is gone. */
+const WITHDRAWN_SCRIPTS = new Set([...WITHDRAWN_ALIASES.split(' '), 'test:core']);
 
 /** What the manuals of released versions tell people to type or write must work with the current build. */
 
@@ -77,7 +76,7 @@ for (const manual of atLevel('release') ? MANUALS : MANUALS.slice(-1)) {
 
     test('its npm scripts exist and point to existing programs', () => {
       const { scripts } = manifestIn(CURRENT);
-      for (const name of manual.npmScripts.filter((script) => !WITHDRAWN_ALIASES.has(script))) {
+      for (const name of manual.npmScripts.filter((script) => !WITHDRAWN_SCRIPTS.has(script))) {
         expect(Object.keys(scripts)).toContain(name);
         const script = scripts[name] ?? '';
         for (const file of script.match(/\S+\.(?:mjs|ts)\b/g) ?? []) expect(existsSync(file), file).toBe(true);

@@ -241,7 +241,7 @@ for (const size of ['phone', 'lowLaptop', 'tallLaptop'] as const) {
       await openPage(page, `#/run?script=${encodeURIComponent(HOMEWORK)}`);
       await runPaletteCommand(page, en.menus.share);
       await page.getByRole('button', { name: exportLabels.students }).click();
-      const field = page.locator('dialog textarea.share-link').first();
+      const field = page.locator('dialog input.share-link');
       await expect(field).toHaveValue(/#\/list\//);
       const [hash] = /#\/list\/\S+/.exec(await field.inputValue()) ?? [];
 

@@ -26,7 +26,9 @@ function exists(url: string) {
 }
 
 test('each of the users’ pages has a folder of its own', () => {
-  const forUsers = listManualPages().filter((file) => file.includes('docs/') && !file.includes('contributing/'));
+  const forUsers = listManualPages().filter(
+    (file) => file !== 'docs/README.md' && file.includes('docs/') && !file.includes('contributing/'),
+  );
   expect(MANUAL_PAGES.map(({ file }) => file)).toEqual(expect.arrayContaining(forUsers));
   expect(new Set(pages.map(({ path }) => path)).size).toBe(pages.length);
 });

@@ -86,8 +86,7 @@ test('a script keeps the focus while the code editor is open', async ({ page }) 
   await waitUntilIdle(page);
   await runCommand(page, en.menus.editCode);
   await expect(getEditor(page)).toBeFocused();
-  await page.getByRole('link', { name: 'Teach', exact: true }).click();
-  await page.getByRole('button', { name: 'Write a script' }).click();
+  await page.getByRole('button', { name: en.actionBar.script, exact: true }).click();
 
   const script = page.locator('.script-editor .cm-content');
   await expect(script).toBeFocused();

@@ -76,8 +76,8 @@ export const author = {
     label: 'Add',
     first: 'What comes first?',
     library: 'Scenes from the library',
-    script: 'Your own example, as a script',
-    run: 'Your own example, played by hand',
+    script: 'A script of your own',
+    run: 'A scene that you play by hand',
     slide: 'A slide',
     about: {
       library: 'Each has its stops and questions.',

@@ -77,8 +77,8 @@ export const author: typeof english = {
     label: '添加',
     first: '先讲什么？',
     library: '场景库中的场景',
-    script: '自己的例子：写成脚本',
-    run: '自己的例子：动手操作',
+    script: '自己写的脚本',
+    run: '自己动手操作的场景',
     slide: '一张幻灯片',
     about: {
       library: '每个场景都带有讲解和问题。',
