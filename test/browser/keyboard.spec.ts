@@ -130,7 +130,7 @@ test('Enter and Esc belong to an input method while it composes', async ({ page 
 test('Esc closes a popup first, and then leaves its page', async ({ page }) => {
   await page.goto('./#/teach');
   await waitUntilIdle(page);
-  const opener = page.locator('main [popovertarget]').last();
+  const opener = page.locator('main.place [popovertarget]').last();
   await opener.click();
   await expect(page.locator(':popover-open')).toBeVisible();
 

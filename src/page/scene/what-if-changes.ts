@@ -36,7 +36,8 @@ function haveOtherSettings({ timeline: a }: Branch, { timeline: b }: Branch): bo
 export function listOwnActions(state: AppState, original: Branch): AppliedAction[] {
   const { timeline } = getCurrentBranch(state);
   const [first] = listForks(state, original)[0] ?? [];
-  if (first === undefined) return [];
+  // After a reload, the run may not have been simulated as far as its fork.
+  if (first === undefined || first.forkStep > timeline.steps) return [];
 
   // Leaving a script first restarts the timers that it had frozen.
   const { forkStep } = first;

@@ -131,7 +131,7 @@ export function restorePlace(stored: StoredPlace): Place | null {
 }
 
 function getRunKey({ runId, scenario, source, branches, branchId, wayBack }: StoredPlace): string {
-  const runs = branches.map(({ id, actions }) => [id, actions]);
+  const runs = branches.map(({ id, name, actions }) => [id, name, actions]);
   return JSON.stringify([runId, scenario, source, runs, branchId, wayBack?.reason]);
 }
 

@@ -149,6 +149,19 @@ it('follows another tab, and undo leaves that tab’s work alone', async () => {
   expect([saved().title, savedItems()[0]?.own?.scenario.title]).toEqual(['Theirs', 'Split vote there']);
 });
 
+it('keeps this tab’s branches beside a run that another tab has changed', async () => {
+  await renderEditor([scene('split-vote')]);
+  await userEvent.type(field(author.sceneTitle), ' here');
+  act(() => app().renameBranch(app().branchId, 'my try', false));
+  const { editId } = app();
+  act(() => writeFromOtherTab((text) => text.replace('"raftlight":1', '"raftlight":1,"clients":3')));
+  await settle();
+
+  expect([app().scenario.clients, app().branches[0]?.name]).toEqual([3, 'my try']);
+  // A new edit would get a history entry, in place of those to which Forward leads.
+  expect(app().editId).toBe(editId);
+});
+
 it('saves a script as it is edited, and typing into its stops edits its narration', async () => {
   await renderEditor([]);
   await act(addScript);

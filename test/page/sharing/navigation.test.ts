@@ -3,6 +3,7 @@ import { openLecture } from '#page/scene/playlist.ts';
 import { openUrlHash } from '#page/sharing/open-link.ts';
 import { appStore } from '#page/store/store.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
+import { closeRoute, openRoute } from '#page/store/view/route.ts';
 import { app, openRun } from '../page.tsx';
 import { Tab } from '../tab.ts';
 
@@ -45,4 +46,21 @@ it.each(['#/teach', '#/scene/first-election'])('closes a dialog when the browser
 
   await tab.go(-1);
   expect(app().dialog).toBeNull();
+});
+
+it('restores the name of a what-if when the browser goes forward from a page to its run', async () => {
+  const tab = new Tab();
+  onTestFinished(() => tab.close());
+  await tab.load('#/run?servers=3&at=400ms');
+  openRoute('learn');
+  await tab.settle();
+  closeRoute();
+  await tab.settle();
+  app().renameBranch(app().branchId, 'my run', false);
+  await tab.settle();
+
+  await tab.go(-1);
+  await tab.reload();
+  await tab.go(1);
+  expect(app().branches.map(({ name }) => name)).toEqual(['my run']);
 });

@@ -3,6 +3,7 @@ import { omit } from '#base/omit.ts';
 import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { loadScriptStops } from '#page/scene/script-stops.ts';
+import { keepEarlierRuns } from '#page/store/branches/branching.ts';
 import { isShownToOthers } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { createPlace, createTimeline } from '#page/store/new-place.ts';
@@ -12,7 +13,7 @@ import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
 import { appStore, changePlace, isPresentationMode, undoEffects } from '#page/store/store.ts';
-import type { AppState, Place, ScenarioOrigin } from '#page/store/types.ts';
+import type { AppState, Place, RunDocument, ScenarioOrigin } from '#page/store/types.ts';
 import { PLAIN_PICTURE } from '#page/store/view/pane-choice.ts';
 import type { SceneItem } from '#scenario/library/playlist.ts';
 import { loadPlaylistScene } from '#scenario/library/scene.ts';
@@ -20,6 +21,7 @@ import { SLIDE_SCENARIO } from '#scenario/library/slide.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { onPageEnd, onPageStart, pageState } from '#scheduler/page-lifetime.ts';
+import { getTexts } from '#texts/index.ts';
 import { closeSceneEditor, NEW_EDITOR } from '../editor-state.ts';
 import { findSavedLecture, type LectureEntry, lectureStore } from '../saved-lectures.ts';
 import { getEditedLecture } from './lecture-changes.ts';
@@ -86,6 +88,16 @@ export async function openEntry(lectureId: string, key?: string, amends = false)
 
 const withoutTexts = (scenario: Scenario) => omit(withStopsOrNone(scenario, []), 'title');
 
+/** Returns the stored scene with this tab's branches. They fit if only its texts have changed, and else stay beside it. */
+function keepOwnBranches(now: AppState, stored: Place, isSameRun: boolean): RunDocument {
+  const { branches, branchId } = getSceneState(now);
+  if (isSameRun) return { ...stored, branches, branchId };
+
+  const { mainBranch, branchName } = getTexts(now.language).shell;
+  const hasOwnBranches = branches.length > 1 || branches.some(({ name }) => name !== mainBranch);
+  return hasOwnBranches ? keepEarlierRuns(now, stored, branchName) : stored;
+}
+
 /** Replaces the open scene by its stored version, at the same stop. */
 function followScene(entry: LectureEntry, item: SceneItem, place: Place): void {
   const now = appStore.getState();
@@ -94,17 +106,16 @@ function followScene(entry: LectureEntry, item: SceneItem, place: Place): void {
   synced().scenario = item.own?.scenario;
   if (isDeepEqual(stored, open)) return;
 
-  // If only the texts have changed, this tab's branches still fit.
-  const { branches, branchId } = getSceneState(now);
+  const isSameRun = isDeepEqual(withoutTexts(stored), withoutTexts(open));
   const followed: Place = {
     ...place,
-    ...(isDeepEqual(withoutTexts(stored), withoutTexts(open)) && { branches, branchId }),
+    ...keepOwnBranches(now, place, isSameRun),
     runId: now.runId,
     scriptDraft: now.scriptDraft === null ? null : (place.scenario.script?.text ?? null),
     sceneEditor: place.source.kind === 'slide' ? place.sceneEditor : now.sceneEditor,
   };
   show(entry, getStopFinder(now).at(now.cursor) ?? 0, () =>
-    changePlace({ place: followed, history: 'skip', overrides: { route: now.route } }),
+    changePlace({ place: followed, history: 'amend', overrides: { route: now.route } }),
   );
 }
 
@@ -138,7 +149,7 @@ async function followLecture(): Promise<void> {
   // With its `runId`, the place takes over the history entry, and Forward still works.
   else
     show(entry, 0, () =>
-      changePlace({ place: { ...place, runId: now.runId }, history: 'skip', overrides: { route: now.route } }),
+      changePlace({ place: { ...place, runId: now.runId }, history: 'amend', overrides: { route: now.route } }),
     );
 }
 

@@ -216,8 +216,11 @@ export function keepConversation(
   fresh: RunDocument,
   getName: (id: number) => string,
 ): RunDocument {
-  if (findReceivedBranch(before) === null) return fresh;
+  return findReceivedBranch(before) === null ? fresh : keepEarlierRuns(before, fresh, getName);
+}
 
+/** Returns `fresh` with the runs of `before` beside it, and with their notes and title. */
+export function keepEarlierRuns(before: RunDocument, fresh: RunDocument, getName: (id: number) => string): RunDocument {
   const { scenario, source, notes, sharedMoment } = before;
   const earlier = saveCurrentBranch(before).map((branch) => ({ setup: { scenario, source }, ...branch }));
   const id = getNextBranchId(before);
