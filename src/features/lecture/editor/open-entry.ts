@@ -114,9 +114,7 @@ function followScene(entry: LectureEntry, item: SceneItem, place: Place): void {
     scriptDraft: now.scriptDraft === null ? null : (place.scenario.script?.text ?? null),
     sceneEditor: place.source.kind === 'slide' ? place.sceneEditor : now.sceneEditor,
   };
-  show(entry, getStopFinder(now).at(now.cursor) ?? 0, () =>
-    changePlace({ place: followed, history: 'amend', overrides: { route: now.route } }),
-  );
+  show(entry, getStopFinder(now).at(now.cursor) ?? 0, () => changePlace({ place: followed, history: 'amend' }));
 }
 
 /** Makes the editor show what is stored, if it does not. */
@@ -131,6 +129,9 @@ async function followLecture(): Promise<void> {
     return;
   }
 
+  // A change of the run would close a page that covers it, such as Teach. The editor catches up when it is back in sight.
+  if (state.route !== null) return;
+
   const entry = lecture.entries.find(({ key }) => key === itemKey) ?? lecture.entries[0];
   const isSameEntry = entry?.key === itemKey;
   if (isSameEntry && entry === undefined) return;
@@ -144,13 +145,11 @@ async function followLecture(): Promise<void> {
   const now = appStore.getState();
   // Whatever has happened meanwhile has been saved, or has started this again.
   if (now.scenario !== state.scenario || now.editId !== state.editId || getEditedLecture() !== lecture) return;
+  if (now.route !== null) return;
 
   if (isSameEntry && entry?.item.id !== undefined) followScene(entry, entry.item, place);
   // With its `runId`, the place takes over the history entry, and Forward still works.
-  else
-    show(entry, 0, () =>
-      changePlace({ place: { ...place, runId: now.runId }, history: 'amend', overrides: { route: now.route } }),
-    );
+  else show(entry, 0, () => changePlace({ place: { ...place, runId: now.runId }, history: 'amend' }));
 }
 
 /** Whether the run has changed by an edit, and not by undo, redo or a navigation. */
@@ -166,7 +165,8 @@ watchStore(appStore, (state, before) => {
   if (state.sceneEditor?.lectureId === undefined || showing().isActive || isShownToOthers(state)) return;
 
   const isRunChanged = state.scenario !== before.scenario || state.branches !== before.branches;
-  if (!isEdit(state, before)) void followLecture();
+  const isUncovered = state.route === null && before.route !== null && !isRunChanged;
+  if (!isEdit(state, before) || isUncovered) void followLecture();
   else if (isRunChanged && before.source.kind !== 'slide') saveOpenScene(state, before);
 });
 
