@@ -226,7 +226,10 @@ describe('a tab of version 0.14.0 that reloads into this version', () => {
     expect(app().source).toEqual({ kind: 'scene', id: 'lease', variant: null });
 
     takeWayBack('lecture');
-    expect(app()).toMatchObject({ source: { id: 'up-to-date-log' }, view: { mode: 'presentation', list: 'course' } });
+    expect(app()).toMatchObject({
+      source: { id: 'up-to-date-log' },
+      linkOptions: { mode: 'presentation', list: 'course' },
+    });
     expect(app().cursor.step).toBeGreaterThan(0);
   });
 

@@ -53,7 +53,7 @@ export const classFeature: Feature = {
   headline: (state, headline) => classFeatureHooks.hooks.headline?.(state, headline) ?? null,
   onArrowKey: (direction) => classFeatureHooks.hooks.onArrowKey?.(direction) ?? false,
   openLink: (place, { afterOpen }) => {
-    const { panels = [] } = place.view;
+    const { panels = [] } = place.linkOptions;
     if (panels.includes('cards')) afterOpen(() => openDialog({ kind: 'cards' }));
     if (panels.includes('class')) {
       afterOpen(() => beginClass(true));
@@ -66,7 +66,7 @@ export const classFeature: Feature = {
 const useIsClassRunning = (): boolean => useClassroomStore(({ salt }) => salt !== null);
 
 function Head() {
-  const isSpeaker = useAppState(({ view }) => view.mode === 'speaker');
+  const isSpeaker = useAppState(({ linkOptions }) => linkOptions.mode === 'speaker');
   const hasSecondWindow = useAppState(isProjectorWindow) || isSpeaker;
   useEffect(() => (hasSecondWindow ? syncClassWithOtherWindow(isSpeaker) : undefined), [hasSecondWindow, isSpeaker]);
   return useIsClassRunning() && <ClassHead />;

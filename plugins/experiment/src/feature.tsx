@@ -20,7 +20,7 @@ export const experimentFeature: Feature = {
     return [{ ...createRouteCommand('experiment', texts, options), run: openExperiments }];
   },
   openLink: (place, { afterOpen }) => {
-    if (place.view.experiment !== undefined) afterOpen(() => openRoute('experiment'));
+    if (place.linkOptions.experiment !== undefined) afterOpen(() => openRoute('experiment'));
     return place;
   },
 };

@@ -60,7 +60,7 @@ export const buildRaftFeature: Feature = {
   openLink: async (place, context) => {
     const { request } = context;
     if (request?.kind === 'build') return (await session.load()).readStepLink(request, context);
-    const { build } = place.view;
+    const { build } = place.linkOptions;
     return build === undefined ? place : (await session.load()).readHandedInLink(place, build, context);
   },
   getLinkHash: (view, content) => {

@@ -84,7 +84,7 @@ export async function openCourseStep(step: CourseStep | undefined): Promise<void
   }
 }
 
-type StepState = Pick<AppState, 'source' | 'scenario' | 'view'>;
+type StepState = Pick<AppState, 'source' | 'scenario' | 'linkOptions'>;
 
 function isOpen({ kind, name }: CourseStep, { source, scenario }: StepState): boolean {
   if (source.kind !== getBaseKind(kind)) return false;

@@ -35,7 +35,7 @@ interface Row {
 /** Opens an item where the student has left it, or else at one of its what-ifs. On a small screen, the contents close. */
 async function read({ item, index, progress }: Row, whatIf?: ClassWhatIf): Promise<void> {
   const state = appStore.getState();
-  if (getOriginalPosition(state, state.view)?.index !== index) {
+  if (getOriginalPosition(state, state.linkOptions)?.index !== index) {
     await openItem({ item, index });
     if (whatIf === undefined && progress?.isDone === false && progress.stop > 0) seekToStop(progress.stop - 1);
   } else if (getCurrentRun(state).kind === 'whatIf') {
@@ -65,7 +65,7 @@ export default function Contents({ hasContinue = false }: { readonly hasContinue
   const { lectures, dialogs, playlists, scenePlayback } = useFeatureTexts(getLectureTexts);
   const lecture = useAppState(getActiveLecture);
   const name = useAppState(({ language }) => getLectureName(lecture, language));
-  const openIndex = useAppState((state) => getOriginalPosition(state, state.view)?.index);
+  const openIndex = useAppState((state) => getOriginalPosition(state, state.linkOptions)?.index);
   const all = useSyncExternalStore(persistedProgress.subscribe, persistedProgress.get);
 
   const keys = listProgressKeys(lecture);

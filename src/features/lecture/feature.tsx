@@ -131,8 +131,8 @@ export const lectureFeature: Feature = {
 };
 
 /** The course has its own page in place of contents. */
-function hasLecture({ view }: Pick<AppState, 'view'>): boolean {
-  return view.list !== undefined && !isCoursePlaylist(view.list);
+function hasLecture({ linkOptions }: Pick<AppState, 'linkOptions'>): boolean {
+  return linkOptions.list !== undefined && !isCoursePlaylist(linkOptions.list);
 }
 
 function isOwnLectureActive(state: AppState): boolean {
@@ -141,12 +141,12 @@ function isOwnLectureActive(state: AppState): boolean {
 
 /** Whether a link leads to a whole lecture, and not to one of its moments. */
 function isLectureOpening(place: Place): boolean {
-  const { view, cursor, branches } = place;
-  const position = hasLecture(place) ? getOriginalPosition(place, view) : null;
+  const { linkOptions, cursor, branches } = place;
+  const position = hasLecture(place) ? getOriginalPosition(place, linkOptions) : null;
   if (position?.index !== 0 || (position.list.length === 1 && position.id === undefined)) return false;
 
   const isAtStart = cursor.step === 0 || position.item.selection?.from !== undefined;
-  return isAtStart && branches.length === 1 && view.mode === undefined && view.panels === undefined;
+  return isAtStart && branches.length === 1 && linkOptions.mode === undefined && linkOptions.panels === undefined;
 }
 
 /** A laptop has the contents beside the run until an editor, the debugger or *Share* needs the room. */
@@ -169,7 +169,9 @@ function TitleSlot() {
 function isAskOffered(state: AppState): boolean {
   if (state.playing || isEmbedded(state) || getDisplayedQuestion(state) !== null) return false;
   if (['custom', 'file'].includes(state.source.kind)) return true;
-  return isPresentationMode(state) && state.view.list !== undefined && !isSelfStudyPlaylist(state.view.list);
+  return (
+    isPresentationMode(state) && state.linkOptions.list !== undefined && !isSelfStudyPlaylist(state.linkOptions.list)
+  );
 }
 
 function EventSlot() {
@@ -188,7 +190,9 @@ function EventSlot() {
 
 function KeptWhatIfs() {
   return (
-    useAppState((state) => getOriginalPosition(state, state.view)?.item.whatIfs !== undefined) && <WhatIfButtons />
+    useAppState((state) => getOriginalPosition(state, state.linkOptions)?.item.whatIfs !== undefined) && (
+      <WhatIfButtons />
+    )
   );
 }
 

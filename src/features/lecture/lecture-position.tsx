@@ -20,7 +20,7 @@ import { withEditor } from './with-editor.ts';
 export default function LecturePosition() {
   const { lectures, playlists } = useFeatureTexts(getLectureTexts);
   const { id, list } = useAppState(getActiveLecture);
-  const index = useAppState((state) => getOriginalPosition(state, state.view)?.index);
+  const index = useAppState((state) => getOriginalPosition(state, state.linkOptions)?.index);
   const isOpen = useAppState((state) => state.areContentsOpen);
   const own = useSyncExternalStore(lectureStore.subscribe, () => findSavedLecture(id));
   useProgressRecording();

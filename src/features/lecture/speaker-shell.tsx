@@ -211,9 +211,9 @@ function SpeakerClock() {
 function SpeakerPlaylist() {
   const { playlists: messages, speaker } = useFeatureTexts(getLectureTexts);
   const getTitle = useSceneTitle();
-  const view = useAppState((state) => state.view);
+  const linkOptions = useAppState((state) => state.linkOptions);
   const source = useAppState((state) => state.source);
-  const here = getPresentationPosition({ view, source });
+  const here = getPresentationPosition({ linkOptions, source });
   const title = useScenarioTitle();
   const plan = usePlaylistSchedule(here?.list ?? []);
   if (here === null) return <h2>{title}</h2>;
@@ -347,9 +347,9 @@ function SuggestedActions({ stop }: { readonly stop: StopJson }) {
 function useAfterLastStopText(): string {
   const { speaker, playlists } = useFeatureTexts(getLectureTexts);
   const getTitle = useSceneTitle();
-  const view = useAppState((state) => state.view);
+  const linkOptions = useAppState((state) => state.linkOptions);
   const source = useAppState((state) => state.source);
-  const next = getAdjacentItem({ view, source }, 1);
+  const next = getAdjacentItem({ linkOptions, source }, 1);
   if (next === null) return speaker.nothingNext;
   return (next.item.slide === undefined ? playlists.next : playlists.nextSlide)(getTitle(next.item));
 }

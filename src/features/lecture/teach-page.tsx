@@ -42,7 +42,7 @@ export default function TeachPage() {
   const { lectures: texts } = useFeatureTexts(getLectureTexts);
   const saved = useSyncExternalStore(lectureStore.subscribe, getSavedLectures).filter((lecture) => !isBlank(lecture));
   const active = useAppState(getActiveLecture);
-  const activeText = useAppState(({ view }) => view.list);
+  const activeText = useAppState(({ linkOptions }) => linkOptions.list);
 
   const findBorrowed = (text: string) => saved.find(({ borrowedFrom }) => borrowedFrom === hash64(text));
   const readyMade = READY_MADE.map((lecture) => ({ ...lecture, borrowed: findBorrowed(lecture.name) }));

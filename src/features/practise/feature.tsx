@@ -61,7 +61,7 @@ export const practiseFeature: Feature = {
   },
   headline: (state, defaultHeadline) => taskAttempt.peek()?.getTaskHeadline(state, defaultHeadline) ?? null,
   openLink: async (place, context) => {
-    const isTask = context.request?.kind === 'task' || place.view.task !== undefined;
+    const isTask = context.request?.kind === 'task' || place.linkOptions.task !== undefined;
     return isTask ? (await taskAttempt.load()).readTaskLink(place, context) : place;
   },
   getLinkHash: (view, content) => {

@@ -72,7 +72,7 @@ export const rulesFeature: Feature = {
   openWork: { rules: (text, id) => void editor.load().then((loaded) => loaded.openSavedRule(text, id)) },
   onArrowKey: (direction) => editor.peek()?.handleArrowKey(direction) ?? false,
   openLink: async (place, context) =>
-    place.view.rule === undefined ? place : (await editor.load()).withLinkedRule(place, context),
+    place.linkOptions.rule === undefined ? place : (await editor.load()).withLinkedRule(place, context),
   getLinkHash: (view, content) => {
     const rule = content.state.ruleEditor?.name;
     const isUsed = rule !== undefined && content.state.scenario.rules?.[rule] !== undefined;
@@ -82,7 +82,7 @@ export const rulesFeature: Feature = {
 
 function RulePaneSlot() {
   const isOpen = useAppState((state) => state.ruleEditor !== undefined);
-  const isSpeaker = useAppState((state) => state.view.mode === 'speaker');
+  const isSpeaker = useAppState((state) => state.linkOptions.mode === 'speaker');
   return isOpen ? <RulePane /> : isSpeaker && <LectureButtons onChange={changeRule} />;
 }
 

@@ -17,7 +17,7 @@ const lastKey = pageState(() => ({ hasEndedPresentation: false }));
 function pressStartButton(): void {
   const state = appStore.getState();
   if (!isPresentationMode(state)) startPresenting('presentation');
-  else if (state.view.mode !== 'speaker' && !document.fullscreenElement) toggleFullScreen();
+  else if (state.linkOptions.mode !== 'speaker' && !document.fullscreenElement) toggleFullScreen();
 }
 
 /** Returns what a key does at present, or null if it is left to the browser. */
@@ -33,7 +33,7 @@ export function findKeyHandler({ key, typed }: KeyPress): (() => void) | null {
 
   const isPresenting = isPresentationMode(state);
   const followsEscape = lastKey().hasEndedPresentation;
-  lastKey().hasEndedPresentation = key === 'Esc' && state.view.mode === 'presentation';
+  lastKey().hasEndedPresentation = key === 'Esc' && state.linkOptions.mode === 'presentation';
 
   // Single-character shortcuts can be disabled (WCAG 2.1.4).
   if (isCharacter(key) && !state.preferences.singleKeys) return null;

@@ -315,7 +315,7 @@ function playlistCommands({ store, texts }: CommandContext): readonly UiCommand[
     navigate(1, playlists.nextScene, playlists.noNext),
     navigate(-1, playlists.previousScene, playlists.noPrevious),
     createCommand('playlist.leave', playlists.leave, () => leavePlaylist(), {
-      reasonIfNot: store.view.list === undefined ? playlists.notIn : null,
+      reasonIfNot: store.linkOptions.list === undefined ? playlists.notIn : null,
     }),
   ];
 }

@@ -26,14 +26,14 @@ function ContinueLabel() {
 export function NextButton() {
   const { scenePlayback } = useTexts();
   const followUp = useFollowUp();
-  const { isStart, isEnd, stage, playing, source, view } = useAppStateShallow((state) => ({
+  const { isStart, isEnd, stage, playing, source, linkOptions } = useAppStateShallow((state) => ({
     isStart:
       state.cursor.step === 0 && state.cursor.atUs === 0 && !state.playing && getDisplayedQuestion(state) === null,
     isEnd: isAtSceneEnd(state),
     stage: getDisplayedQuestion(state)?.stage,
     playing: state.playing,
     source: getLayout(state).shell === 'embed' ? null : state.source,
-    view: state.view,
+    linkOptions: state.linkOptions,
   }));
   if (stage === 'asked' || (stage === 'running' && playing)) return null;
 
@@ -42,7 +42,7 @@ export function NextButton() {
     if (!isEnd) return { label: isStart ? scenePlayback.start : scenePlayback.goOn, open: advanceScene };
     if (source === null) return null;
     if (followUp !== null) return followUp;
-    const next = getNextItemForReader({ source, view });
+    const next = getNextItemForReader({ source, linkOptions });
     return next && { label: <NextSceneLabel item={next.item} />, open: () => openItem(next) };
   };
 

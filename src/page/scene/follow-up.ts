@@ -3,6 +3,11 @@ import { useAppStateShallow } from '../store/hooks.ts';
 
 /** Returns where a feature leads from the current scene, task or exercise, or null if none does. */
 export function useFollowUp(): FollowUp | null {
-  const state = useAppStateShallow(({ source, scenario, view, language }) => ({ source, scenario, view, language }));
+  const state = useAppStateShallow(({ source, scenario, linkOptions, language }) => ({
+    source,
+    scenario,
+    linkOptions,
+    language,
+  }));
   return useFeatures().flatMap(({ followUp }) => followUp?.(state) ?? [])[0] ?? null;
 }

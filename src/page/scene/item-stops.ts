@@ -73,11 +73,11 @@ export async function findRangeProblem(list: Playlist): Promise<string | null> {
 
 /** Like `findRangeProblem`, for the item that a state shows. */
 export function findOpenRangeProblem(state: AppState): string | null {
-  const { source, view, language } = state;
+  const { source, linkOptions, language } = state;
   return describeRangeProblem(
     getStopSelection(source),
     getRunStops(withAllStops(state)).length,
-    view.item ?? 0,
+    linkOptions.item ?? 0,
     language,
   );
 }

@@ -37,16 +37,16 @@ export interface ItemTarget {
 
 export interface PlaylistPosition extends Required<ItemTarget>, Lecture {}
 
-type ListedState = Pick<AppState, 'view' | 'source'>;
+type ListedState = Pick<AppState, 'linkOptions' | 'source'>;
 
 /** Returns the open item's position in the active playlist. Null if there is no playlist or the run is not in it. */
 export function getPlaylistPosition(state: ListedState): PlaylistPosition | null {
-  return findInList(getActiveLecture(state), state.source, state.view.item);
+  return findInList(getActiveLecture(state), state.source, state.linkOptions.item);
 }
 
 /** Like `getPlaylistPosition`, but a what-if has the position of the item that it has left. */
-export function getOriginalPosition(state: RunState, view: AppState['view']): PlaylistPosition | null {
-  return getPlaylistPosition({ view, source: (getCurrentRun(state).original?.setup ?? state).source });
+export function getOriginalPosition(state: RunState, linkOptions: AppState['linkOptions']): PlaylistPosition | null {
+  return getPlaylistPosition({ linkOptions, source: (getCurrentRun(state).original?.setup ?? state).source });
 }
 
 /** Returns the scene whose place in a playlist a scenario takes, or null. The result has no `own`. */
@@ -81,13 +81,15 @@ function findInList(lecture: Lecture, source: ScenarioOrigin, openIndex = -1): P
 
 /** Returns the link options that preserve the active playlist. Empty unless the run is in one, or is a what-if of an item. */
 export function getPlaylistLinkView(state: AppState): LinkViewOptions {
-  const { view } = state;
-  return getOriginalPosition(state, view) !== null || isUnlistedCourseStep(state) ? pickPlaylist(view) : {};
+  const { linkOptions } = state;
+  return getOriginalPosition(state, linkOptions) !== null || isUnlistedCourseStep(state)
+    ? pickPlaylist(linkOptions)
+    : {};
 }
 
 /** The course's playlists have neither its tasks nor all of its sequels. */
-function isUnlistedCourseStep({ view, source }: ListedState): boolean {
-  if (!isCourseActive({ view })) return false;
+function isUnlistedCourseStep({ linkOptions, source }: ListedState): boolean {
+  if (!isCourseActive({ linkOptions })) return false;
   if (source.kind === 'task') return COURSE_CHAPTERS.some(({ task }) => task === source.name);
   return source.kind === 'scene' && COURSE_CHAPTERS.some(({ sequel }) => sequel === source.id);
 }
@@ -95,12 +97,12 @@ function isUnlistedCourseStep({ view, source }: ListedState): boolean {
 let cached: { readonly text: string; readonly lecture: Lecture } = { text: '', lecture: { list: [] } };
 
 /** Has no items if no playlist is active. The same text gives the same object. */
-export function getActiveLecture({ view: { list: text = '' } }: Pick<AppState, 'view'>): Lecture {
+export function getActiveLecture({ linkOptions: { list: text = '' } }: Pick<AppState, 'linkOptions'>): Lecture {
   if (cached.text !== text) cached = { text, lecture: restoreLecture(text) };
   return cached.lecture;
 }
 
-export function getActivePlaylist(state: Pick<AppState, 'view'>): Playlist {
+export function getActivePlaylist(state: Pick<AppState, 'linkOptions'>): Playlist {
   return getActiveLecture(state).list;
 }
 
@@ -109,8 +111,8 @@ export function getActivePlaylist(state: Pick<AppState, 'view'>): Playlist {
  * the scene is not in that list.
  */
 export function getPresentationPosition(state: ListedState): PlaylistPosition | null {
-  const { view, source } = state;
-  if (view.list !== undefined || source.kind !== 'scene') return getPlaylistPosition(state);
+  const { linkOptions, source } = state;
+  if (linkOptions.list !== undefined || source.kind !== 'scene') return getPlaylistPosition(state);
   return findInList({ list: LECTURE_PLAYLIST }, source);
 }
 
@@ -160,7 +162,7 @@ export async function openItem({ item, index }: ItemTarget, onOpened?: () => voi
   closeRoute();
   if (!found.ok) return;
 
-  const { list } = appStore.getState().view;
+  const { list } = appStore.getState().linkOptions;
   if (list !== undefined) enterPlaylist(list, index);
   onOpened?.();
   showStart?.();
@@ -186,8 +188,8 @@ export async function openLecture(lecture: Lecture, index = 0, onOpened?: () => 
   });
 }
 
-export function isCourseActive({ view }: Pick<AppState, 'view'>): boolean {
-  return isCoursePlaylist(view.list);
+export function isCourseActive({ linkOptions }: Pick<AppState, 'linkOptions'>): boolean {
+  return isCoursePlaylist(linkOptions.list);
 }
 
 /** Deactivates the course, so that an exercise opened next does not offer the course's next step. */

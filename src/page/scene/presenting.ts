@@ -73,7 +73,7 @@ export function startPresenting(mode: 'presentation' | 'speaker'): void {
  */
 export function togglePresentationMode(): void {
   const state = appStore.getState();
-  if (isEmbedded(state) || isProjectorWindow(state) || state.view.mode === 'speaker') toggleFullScreen();
+  if (isEmbedded(state) || isProjectorWindow(state) || state.linkOptions.mode === 'speaker') toggleFullScreen();
   else if (!isPresentationMode(state)) confirmPresenting(() => startPresenting('presentation'));
   else if (document.fullscreenElement || isFullScreenPending()) exitPresentationMode();
   else toggleFullScreen();

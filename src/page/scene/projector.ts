@@ -143,7 +143,7 @@ function show({ place: stored, playback: { glide, ...playback } }: ShowMessage):
   const isSameStep = glide !== null && compareCursors(appStore.getState().cursor, cursor) === 0;
   appStore.playhead.withoutFrames(() => {
     if (!isSameStep) seekToCursor(cursor);
-    followOtherWindow({ ...omit(pickFields(place, SHARED_PLACE_FIELDS), 'cursor', 'view'), ...playback });
+    followOtherWindow({ ...omit(pickFields(place, SHARED_PLACE_FIELDS), 'cursor', 'linkOptions'), ...playback });
     if (glide !== null && !isSameStep) appStore.playhead.glideFrom(glide.from);
   });
 }

@@ -8,7 +8,7 @@ interface ScriptReader {
   readonly readScript: (
     text: string,
     source: ScenarioOrigin,
-    page: Pick<AppState, 'language' | 'view'>,
+    page: Pick<AppState, 'language' | 'linkOptions'>,
   ) => Promise<Result<ToolRun, string>>;
 }
 

@@ -73,7 +73,7 @@ export async function disclose(state: AppState, purpose: LinkPurpose): Promise<D
     ...getSharedPanes(state, presentsCode),
     scenario: await discloseScenario(state.scenario, purpose),
     branches: await Promise.all(state.branches.map((branch) => discloseBranch(branch, purpose))),
-    view: await discloseView(state, purpose),
+    linkOptions: await discloseView(state, purpose),
     notes: hasNotes ? state.notes : [],
     sharedMoment: permits(purpose, 'title') ? state.sharedMoment : null,
   };
@@ -103,7 +103,7 @@ export async function hasSpeakerNotes(state: AppState): Promise<boolean> {
   const listPrivateParts = (each: Disclosed['state']): unknown[] => {
     const ownBranches = each.branches.filter(({ setup }) => (setup ?? each).source.kind !== 'scene');
     const scenarios = ownBranches.map((branch) => getBranchScenario(each, branch));
-    return [each.view.list, scenarios.map(({ beats, script }) => [beats, script?.text])];
+    return [each.linkOptions.list, scenarios.map(({ beats, script }) => [beats, script?.text])];
   };
   return !isDeepEqual(listPrivateParts((await disclose(state, 'recipient')).state), listPrivateParts(state));
 }
@@ -117,9 +117,9 @@ async function discloseBranch({ stops, setup, ...branch }: Branch, purpose: Link
 }
 
 /** An active playlist holds its own scenes whole. */
-async function discloseView(state: AppState, purpose: LinkPurpose): Promise<AppState['view']> {
-  if (!needsListLink(state.view.list ?? '')) return state.view;
-  return { ...state.view, list: formatLecture(await discloseLecture(getActiveLecture(state), purpose)) };
+async function discloseView(state: AppState, purpose: LinkPurpose): Promise<AppState['linkOptions']> {
+  if (!needsListLink(state.linkOptions.list ?? '')) return state.linkOptions;
+  return { ...state.linkOptions, list: formatLecture(await discloseLecture(getActiveLecture(state), purpose)) };
 }
 
 export async function discloseLecture({ id, title, list }: Lecture, purpose: LinkPurpose): Promise<Lecture> {

@@ -78,7 +78,7 @@ const PLAYBACK = { reason: 'A link opens paused, and plays at the speed that its
 /** The readers run in this order, and each sees what those above it have read. Fields may share a row. */
 export const LINK_FIELDS = {
   scenario: IN_RUN,
-  view: IN_RUN,
+  linkOptions: IN_RUN,
   language: IN_RUN,
   source: { write: writeHasNoStops, read: 'run' },
   branchId: { write: writeOriginal, read: 'run' },

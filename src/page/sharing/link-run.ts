@@ -65,7 +65,7 @@ async function readSceneLink(link: SceneLink, context: ReadContext): Promise<Res
 
 /** Returns the playlist's item that a link opens, or that its what-if returns to. */
 function getLinkedItem({ view }: SceneLink | RunLink): PlaylistItem | undefined {
-  return getActivePlaylist({ view })[view.item ?? -1];
+  return getActivePlaylist({ linkOptions: view })[view.item ?? -1];
 }
 
 /** Returns the first stop of a playlist's range. A range that begins with the scene keeps the opening. */

@@ -40,7 +40,7 @@ export const readScriptLine: FieldReader = (place, { screen }) => {
   if (screen?.scriptLine === undefined || script === undefined) return place;
 
   const line = Math.min(screen.scriptLine, script.text.split('\n').length);
-  return { ...place, scriptDraft: place.view.mode === 'embed' ? null : script.text, chosenLine: { line } };
+  return { ...place, scriptDraft: place.linkOptions.mode === 'embed' ? null : script.text, chosenLine: { line } };
 };
 
 export const writeSelection: FieldWriter = ({ state: { selection } }) =>
@@ -75,9 +75,9 @@ function existsInRun(item: NonNullable<LinkScreen['selection' | 'whyNot']>, plac
 }
 
 /** In a link, a pane is open if it is among the tabs. A frame names its panes in `view` instead. */
-export const writePanes: FieldWriter = ({ state: { panes, tabs, view } }, { mode }) => {
+export const writePanes: FieldWriter = ({ state: { panes, tabs, linkOptions } }, { mode }) => {
   const isOpen = panes?.isDebuggerOpen === true;
-  const hasPanes = mode !== 'embed' && view.mode !== 'embed' && (isOpen || tabs.length > 0);
+  const hasPanes = mode !== 'embed' && linkOptions.mode !== 'embed' && (isOpen || tabs.length > 0);
   return hasPanes ? { screen: { panes: { isOpen, tabs: [...tabs] } } } : {};
 };
 

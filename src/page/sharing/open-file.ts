@@ -96,7 +96,8 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
 /** A saved script opens like its text: in the editor, at its last line. A frame has no editor. */
 function withScriptInSight(place: Place): Place {
   const { script } = place.scenario;
-  if (script === undefined || getCurrentRun(place).base !== 'script' || place.view.mode === 'embed') return place;
+  if (script === undefined || getCurrentRun(place).base !== 'script' || place.linkOptions.mode === 'embed')
+    return place;
 
   const { timeline } = getCurrentBranch(place);
   const step = findLastScriptedStep(timeline.spec);

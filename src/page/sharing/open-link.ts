@@ -32,7 +32,8 @@ export async function openUrlHash(hash: string, navigation = beginNavigation()):
   }
 
   const { place, settings, plays, deferred } = read.value;
-  if (!navigation.open(place, { ...settings, view: place.view, ...(plays && PLAYING) })) return SUPERSEDED;
+  if (!navigation.open(place, { ...settings, linkOptions: place.linkOptions, ...(plays && PLAYING) }))
+    return SUPERSEDED;
 
   const reading = deferred === undefined ? read.value : await finishAfterSeek(deferred, navigation);
   if (reading === null) return SUPERSEDED;

@@ -24,7 +24,7 @@ import { hideSecretRules } from './secret-rules.ts';
 /** Turns a link into a place. Nothing here changes the page: open-link.ts does that. */
 
 /** What a link asks of the whole page, even if its run cannot be opened. */
-type LinkSettings = Pick<AppState, 'view'> & Partial<Pick<AppState, 'language' | 'languageOfLink'>>;
+type LinkSettings = Pick<AppState, 'linkOptions'> & Partial<Pick<AppState, 'language' | 'languageOfLink'>>;
 
 export interface LinkReading {
   readonly place: Place;
@@ -70,7 +70,8 @@ export async function* readLink(
 
   const { view } = link;
   const language = matchLanguageTag(view.language ?? '');
-  const settings: LinkSettings = language === null ? { view } : { view, language, languageOfLink: true };
+  const settings: LinkSettings =
+    language === null ? { linkOptions: view } : { linkOptions: view, language, languageOfLink: true };
   const page = { ...before, ...settings };
   if (page.language !== before.language) await loadTextsForLanguage(page.language);
 

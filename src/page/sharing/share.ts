@@ -27,7 +27,7 @@ interface LinkOptions {
 
 function discloseMoment(view: LinkViewOptions, { purpose, sent }: LinkOptions): Promise<Disclosed> {
   const state = { ...appStore.getState(), cursor: appStore.playhead.position(), ...sent };
-  return disclose(state, purpose ?? (isShownToOthers({ view }) ? 'students' : 'recipient'));
+  return disclose(state, purpose ?? (isShownToOthers({ linkOptions: view }) ? 'students' : 'recipient'));
 }
 
 /** Builds the URL hash that opens the current moment with the given view options. */
@@ -77,5 +77,5 @@ export async function buildShareUrl(
 
 /** A frame shows one scene, and a list with own scenes would carry all of them. Only an arranged list is needed either way. */
 export function sharesPlaylist(state: AppState, { mode }: LinkViewOptions = {}): boolean {
-  return isArranged(getActivePlaylist(state)) || (mode !== 'embed' && !needsListLink(state.view.list ?? ''));
+  return isArranged(getActivePlaylist(state)) || (mode !== 'embed' && !needsListLink(state.linkOptions.list ?? ''));
 }

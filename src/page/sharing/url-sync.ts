@@ -96,7 +96,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     isFollowing = true;
     const unsubscribe = appStore.subscribe((now, before) => {
       // Close the route page (such as Learn) when the user changes the run behind it, through the menu or with a file.
-      const isChanged = now.branches !== before.branches || now.view.mode !== before.view.mode;
+      const isChanged = now.branches !== before.branches || now.linkOptions.mode !== before.linkOptions.mode;
       const isCovered = now.route !== null && now.route === before.route;
       if (isChanged && isCovered && entry.opening === null) closeRoute();
       if (now.runId !== before.runId && hasUnwrittenChanges(entry, before)) entry.left = before;
@@ -311,7 +311,7 @@ async function buildCursorHash(): Promise<string> {
   const isPausedElsewhere = !state.playing && state.cursor.atUs !== FIRST_MOMENT_US;
   if (isFirstRun && !isPausedElsewhere && state.notes.length === 0) return '#/';
 
-  const hash = await buildLinkHash(isEmbedded(state) ? state.view : getPlaylistLinkView(state));
+  const hash = await buildLinkHash(isEmbedded(state) ? state.linkOptions : getPlaylistLinkView(state));
   // The link of a recorded run names a route, which is not displayed.
   if (parseRouteHash(hash) !== null) return '#/';
   if (location.href.replace(/#.*$/, '').length + hash.length <= MAX_ADDRESS_LENGTH) return hash;
@@ -459,7 +459,7 @@ export async function openKeptLink(hash: string): Promise<boolean> {
 }
 
 async function openFresh(hash: string, startFresh: () => void, navigation: Navigation): Promise<OpenLinkResult> {
-  const wasPresenting = ['presentation', 'speaker'].includes(appStore.getState().view.mode ?? '');
+  const wasPresenting = ['presentation', 'speaker'].includes(appStore.getState().linkOptions.mode ?? '');
   // A route such as `#/learn` names no run, so open the default run, which shows when the user leaves that page.
   const outcome = await openUrlHash(parseRouteHash(hash) === null ? hash : '#/', navigation);
   if (outcome.kind === 'superseded') return outcome;

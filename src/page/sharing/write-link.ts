@@ -39,7 +39,7 @@ import type { LinkParts } from './link-parts.ts';
 
 /** Features can supply their own kinds of link. */
 export function writeLink(requested: LinkViewOptions, content: Disclosed): Promise<string> {
-  const { list } = content.state.view;
+  const { list } = content.state.linkOptions;
   const view = requested.list === undefined || list === undefined ? requested : { ...requested, list };
 
   for (const { getLinkHash } of getFeatures()) {
@@ -83,7 +83,7 @@ async function appendParts(run: string, { details, notes, debug, original, scree
 function isOnlyScript({ state }: Disclosed, parts: LinkParts, view: LinkViewOptions): boolean {
   const { details, notes, debug, screen } = parts;
   const others = [state.scenario.code, details?.title, notes, debug, screen?.beside];
-  const isListed = isArranged(getActivePlaylist({ view }));
+  const isListed = isArranged(getActivePlaylist({ linkOptions: view }));
   return getCurrentRun(state).kind === 'script' && !isListed && others.every((other) => other === undefined);
 }
 
@@ -123,7 +123,7 @@ async function buildSceneHash(
   link: Pick<SceneLink, 'position' | 'fingerprint' | 'view'>,
 ): Promise<string | null> {
   const isJson = needsListLink(link.view.list ?? '');
-  const listed = isJson ? getPlaylistPosition({ view: link.view, source }) : null;
+  const listed = isJson ? getPlaylistPosition({ linkOptions: link.view, source }) : null;
   // A variant that is not listed has the position of its scene, which a list link would open instead.
   if (listed !== null && (source.kind !== 'scene' || listed.item.variant === source.variant)) {
     // A frame shows one item.

@@ -9,9 +9,9 @@ export function applyPreferencesToDocument(): void {
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 
   const apply = (): void => {
-    const { language, preferences, view } = appStore.getState();
+    const { language, preferences, linkOptions } = appStore.getState();
     // Forced colours replace the page's background, but not the colours of the drawings on it.
-    const theme = forcedColours.matches ? 'system' : (view.theme ?? preferences.theme);
+    const theme = forcedColours.matches ? 'system' : (linkOptions.theme ?? preferences.theme);
     const { dataset } = document.documentElement;
     document.documentElement.lang = language;
     dataset['theme'] = theme === 'system' ? (dark.matches ? 'dark' : 'light') : theme;
@@ -22,7 +22,7 @@ export function applyPreferencesToDocument(): void {
   for (const query of [dark, forcedColours, reducedMotion])
     query.addEventListener('change', apply, { signal: getPageSignal() });
   const unsubscribe = appStore.subscribe((state, before) => {
-    const isSame = state.preferences === before.preferences && state.view === before.view;
+    const isSame = state.preferences === before.preferences && state.linkOptions === before.linkOptions;
     if (!isSame || state.language !== before.language) apply();
   });
   onPageEnd(unsubscribe);

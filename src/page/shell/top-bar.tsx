@@ -53,11 +53,11 @@ function goHome(): void {
 }
 
 /** Whether the run may be the first thing that someone sees of Raft. A playlist's arrows leave no room to say so. */
-function needsIntroduction({ source, scenario, view }: AppState): boolean {
+function needsIntroduction({ source, scenario, linkOptions }: AppState): boolean {
   if (isSmallProtocol(scenario)) return false;
-  return view.list === undefined
+  return linkOptions.list === undefined
     ? ['link', 'scene', 'task'].includes(source.kind)
-    : getActivePlaylist({ view }).length === 1;
+    : getActivePlaylist({ linkOptions }).length === 1;
 }
 
 /** Whether a link's title is the one that *Share* has suggested, which only repeats the headline of its moment. */
@@ -76,7 +76,7 @@ function isTitleInHeadline(state: AppState): boolean {
 function getListControls(state: AppState): 'position' | 'arrows' | null {
   if (isCourseActive(state)) return 'position';
 
-  const position = getOriginalPosition(state, state.view);
+  const position = getOriginalPosition(state, state.linkOptions);
   if (position === null) return null;
   return position.list.length > 1 ? 'arrows' : 'position';
 }

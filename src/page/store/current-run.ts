@@ -115,7 +115,9 @@ export function isInOwnWhatIf({ branches, branchId }: Pick<RunDocument, 'branche
 /** Whether the run is free play or a what-if of it. No scene, script, playlist or tool then has a screen of its own. */
 export function isPlainRun(state: ShownRunState): boolean {
   const isFree = getCurrentRun(state).base === 'free' && isStandaloneRun(state) && getExampleRun(state) === undefined;
-  return isFree && !isSmallProtocol(state.scenario) && state.scriptDraft === null && state.view.list === undefined;
+  return (
+    isFree && !isSmallProtocol(state.scenario) && state.scriptDraft === null && state.linkOptions.list === undefined
+  );
 }
 
 export function getExampleRun({ source }: Pick<RunState, 'source'>): ExampleRun | undefined {
@@ -127,8 +129,8 @@ export function getCodeExercise(state: Pick<RunState, 'source'>): CodeExercise |
 }
 
 /** Whether the way back leads from an example to the user's own run. A presentation never replaces its run. */
-export function canLeaveExample(state: Pick<AppState, 'source' | 'view' | 'wayBack'>): boolean {
-  const isPresented = state.view.mode === 'presentation' || state.view.mode === 'speaker';
+export function canLeaveExample(state: Pick<AppState, 'source' | 'linkOptions' | 'wayBack'>): boolean {
+  const isPresented = state.linkOptions.mode === 'presentation' || state.linkOptions.mode === 'speaker';
   return !isPresented && getExampleRun(state) !== undefined && state.wayBack?.reason === 'example';
 }
 
@@ -168,11 +170,11 @@ const RULES: { readonly [Kind in RunKind]: RunRules } = {
 };
 
 /** Whether the run is shown to an audience, in a presentation or in a frame. Nothing may then change the author's work. */
-export function isShownToOthers({ view }: Pick<AppState, 'view'>): boolean {
-  return view.mode === 'presentation' || view.mode === 'speaker' || view.mode === 'embed';
+export function isShownToOthers({ linkOptions }: Pick<AppState, 'linkOptions'>): boolean {
+  return linkOptions.mode === 'presentation' || linkOptions.mode === 'speaker' || linkOptions.mode === 'embed';
 }
 
-type ShownRunState = RunState & Pick<AppState, 'view' | 'scriptDraft'>;
+type ShownRunState = RunState & Pick<AppState, 'linkOptions' | 'scriptDraft'>;
 
 /** A script is a scene while it is shown to others, and in the editor of lectures, and for whoever gets it from elsewhere. */
 function isScriptShownAsScene(state: ShownRunState): boolean {
@@ -194,6 +196,7 @@ export function getRunRules(state: ShownRunState): RunRules {
   const rules = RULES[kind];
   if (!isShownToOthers(state)) return isSceneDraft(state) ? { ...rules, action: 'join' } : rules;
 
-  const interruptsLecture = original !== null && (base === 'scene' || base === 'script') && state.view.mode !== 'embed';
+  const interruptsLecture =
+    original !== null && (base === 'scene' || base === 'script') && state.linkOptions.mode !== 'embed';
   return interruptsLecture ? { ...rules, arrows: 'whatIfRows' } : rules;
 }

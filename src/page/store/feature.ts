@@ -59,7 +59,7 @@ export interface Feature {
   /** Returns a function that opens the next scene if this feature generated the given one, else null. */
   readonly next?: (source: ScenarioOrigin) => (() => Promise<void>) | null;
   /** Returns where the current scene, task or exercise leads, in place of the next one of its kind. */
-  readonly followUp?: (state: Pick<AppState, 'source' | 'scenario' | 'view' | 'language'>) => FollowUp | null;
+  readonly followUp?: (state: Pick<AppState, 'source' | 'scenario' | 'linkOptions' | 'language'>) => FollowUp | null;
   /** Returns the steps that the feature contributes to the course, or null if it cannot open them here. */
   readonly getCourseSteps?: () => CourseStepProvider | null;
   /** Loads what the feature adds to the library's search, with texts in English and in `language`. */

@@ -66,7 +66,7 @@ export const FIELDS = {
 
   runId: row('view', 'projector', 0),
   wayBack: row('view', 'projector', null),
-  view: row('view', 'projector', {}),
+  linkOptions: row('view', 'projector', {}),
   isAtClosingScreen: row('view', 'projector', false),
   selection: row('view', 'recipient', null),
   whyNot: row('view', 'recipient', null),

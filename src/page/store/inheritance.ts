@@ -38,11 +38,11 @@ export function inherits(tool: Tool, part: Inheritable): boolean {
 
 /** Returns the fields with which a tool's fresh place starts. */
 export function getInheritedFields(state: AppState, tool: Tool): Partial<Place> {
-  const view = inherits(tool, 'playlist') ? state.view : withoutPlaylist(state.view);
-  if (!inherits(tool, 'panes')) return { view, panes: withoutSavedDebugger(state) };
+  const linkOptions = inherits(tool, 'playlist') ? state.linkOptions : withoutPlaylist(state.linkOptions);
+  if (!inherits(tool, 'panes')) return { linkOptions, panes: withoutSavedDebugger(state) };
 
   // A link without the debugger stays without it in the scenes that follow, until the user chooses panes.
   const staysPlain = !state.firstVisit && state.panes?.isDebuggerOpen === false;
   const { columns, everyEvent, isEditingCode } = state;
-  return { view, panes: staysPlain ? withoutSavedDebugger(state) : null, columns, everyEvent, isEditingCode };
+  return { linkOptions, panes: staysPlain ? withoutSavedDebugger(state) : null, columns, everyEvent, isEditingCode };
 }

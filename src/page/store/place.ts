@@ -24,7 +24,7 @@ export function pickShareDrafts(place: Place): Partial<Place> {
 /** Returns the place of a state. `cursor` is exact, while the state's own lags behind playback. */
 export function toPlace(state: AppState, cursor: RunCursor): Place {
   // The saved panes may be others by the time the user returns.
-  const panes = state.panes ?? (state.view.mode === 'embed' || state.firstVisit ? null : state.savedPanes);
+  const panes = state.panes ?? (state.linkOptions.mode === 'embed' || state.firstVisit ? null : state.savedPanes);
   return { ...pickFields(state, PLACE_FIELDS), cursor, panes, linkedQueries: selectQueries(state, 'linked') };
 }
 
@@ -34,16 +34,16 @@ export function toPlaceUpdate(state: AppState, place: Place): Place & DebugQueri
 }
 
 /** Returns a place with its own playlist, in the mode that the page is in: presenting, embedded or neither. */
-export function inCurrentMode(place: Place, { view }: Pick<AppState, 'view'>): Place {
-  return { ...place, view: { ...withoutPlaylist(view), ...pickPlaylist(place.view) } };
+export function inCurrentMode(place: Place, { linkOptions }: Pick<AppState, 'linkOptions'>): Place {
+  return { ...place, linkOptions: { ...withoutPlaylist(linkOptions), ...pickPlaylist(place.linkOptions) } };
 }
 
-export function pickPlaylist({ list, item }: Place['view']): Place['view'] {
+export function pickPlaylist({ list, item }: Place['linkOptions']): Place['linkOptions'] {
   if (list === undefined) return {};
   return item === undefined ? { list } : { list, item };
 }
 
-export function withoutPlaylist(view: Place['view']): Place['view'] {
+export function withoutPlaylist(view: Place['linkOptions']): Place['linkOptions'] {
   return omit(view, 'list', 'item');
 }
 

@@ -136,22 +136,22 @@ export function pointAtStep(step: number): void {
 }
 
 /** Returns whether the page is in presentation mode or shows the speaker view. */
-export function isPresentationMode({ view }: AppState): boolean {
-  return view.mode === 'presentation' || view.mode === 'speaker';
+export function isPresentationMode({ linkOptions }: AppState): boolean {
+  return linkOptions.mode === 'presentation' || linkOptions.mode === 'speaker';
 }
 
 /** Returns whether this is the second window, which the speaker opened for the audience. */
-export function isProjectorWindow({ view }: AppState): boolean {
-  return view.panels?.includes('follow') === true;
+export function isProjectorWindow({ linkOptions }: AppState): boolean {
+  return linkOptions.panels?.includes('follow') === true;
 }
 
 /** Returns whether the page is embedded in another one (`m=embed` in its link). */
-export function isEmbedded({ view }: AppState): boolean {
-  return view.mode === 'embed';
+export function isEmbedded({ linkOptions }: AppState): boolean {
+  return linkOptions.mode === 'embed';
 }
 
-export function showsEveryEvent({ everyEvent, view }: AppState): boolean {
-  return everyEvent ?? view.panels?.includes('events') === true;
+export function showsEveryEvent({ everyEvent, linkOptions }: AppState): boolean {
+  return everyEvent ?? linkOptions.panels?.includes('events') === true;
 }
 
 /** Returns the nearest step in a direction that the user gets to see. That skips scaffolding. */
@@ -659,9 +659,9 @@ function viewActions() {
     setPreferences: (change) => {
       updateStoredField('preferences', (current) => ({ ...current, ...change }));
       // Choosing a theme overrides the one requested by a link.
-      const { theme: _, ...view } = appStore.getState().view;
+      const { theme: _, ...linkOptions } = appStore.getState().linkOptions;
       appStore.setState({
-        ...(change.theme !== undefined && { view }),
+        ...(change.theme !== undefined && { linkOptions }),
         ...(typeof change.language === 'string' && { language: change.language, languageOfLink: false }),
       });
     },

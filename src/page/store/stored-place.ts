@@ -20,7 +20,9 @@ import type { Branch, Place, WayBack } from './types.ts';
 type LiveField = 'branches' | 'wayBack' | 'linkedQueries';
 
 /** A field that is missing has its initial value, so a new field needs no migration. */
-export interface StoredPlace extends Partial<Omit<Place, LiveField>> {
+export interface StoredPlace extends Partial<Omit<Place, LiveField | 'linkOptions'>> {
+  /** `linkOptions`, under the name that stored entries have. */
+  readonly view?: Place['linkOptions'];
   readonly scenario: Place['scenario'];
   readonly branches: readonly StoredBranch[];
   readonly wayBack?: StoredWayBack | undefined;
@@ -64,13 +66,15 @@ function serializeBranches({ scenario, branches }: Place): StoredBranch[] {
 }
 
 export function serializePlace(place: Place): StoredPlace {
-  const { branches, cursor, wayBack, linkedQueries } = place;
+  const { linkOptions, ...fields } = place;
+  const { branches, cursor, wayBack, linkedQueries } = fields;
   const recorded = branches[0]?.timeline.spec.recorded?.hashAt(cursor.step);
   if (recorded !== undefined) recordedRuns().latest = place;
 
   const hasQueries = linkedQueries.breakpoints.length + linkedQueries.watches.length > 0;
   return {
-    ...place,
+    ...fields,
+    view: linkOptions,
     branches: serializeBranches(place),
     wayBack: wayBack === null ? undefined : { ...wayBack, place: serializePlace(wayBack.place) },
     linkedQueries: hasQueries ? serializeQueries(linkedQueries) : undefined,
@@ -115,7 +119,8 @@ function restoreWayBack(stored: StoredWayBack | undefined): WayBack | null {
 }
 
 function withLiveFields(stored: StoredPlace, { branches, wayBack, linkedQueries }: Pick<Place, LiveField>): Place {
-  return pickFields({ ...EMPTY_PLACE, ...stored, branches, wayBack, linkedQueries }, PLACE_FIELDS);
+  const linkOptions = stored.view ?? {};
+  return pickFields({ ...EMPTY_PLACE, ...stored, linkOptions, branches, wayBack, linkedQueries }, PLACE_FIELDS);
 }
 
 /** Returns null if the run is invalid, or if its recording is gone. Branches are replayed when they are visited. */

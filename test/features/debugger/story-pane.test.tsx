@@ -274,7 +274,7 @@ describe('the story of a short run', () => {
 
 it('shows every event in a frame that asks for the events', () => {
   openDefaultRun(RUN);
-  appStore.setState({ view: { mode: 'embed', panels: ['events'] } });
+  appStore.setState({ linkOptions: { mode: 'embed', panels: ['events'] } });
   show();
   expect(lines().slice(0, 3)).toEqual([1, 2, 3]);
 });

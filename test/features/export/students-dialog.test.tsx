@@ -33,7 +33,7 @@ it('gives students a script’s handout, and a link with its questions and witho
 
   cleanup();
   await act(() => openUrlHash(hash));
-  expect(JSON.stringify([app().scenario, app().view])).not.toContain('Kim');
+  expect(JSON.stringify([app().scenario, app().linkOptions])).not.toContain('Kim');
   expect([app().cursor.step, app().scriptDraft]).toEqual([0, null]);
   expect(getRunStops(app()).filter(({ question }) => question !== undefined)).toHaveLength(2);
 });

@@ -94,7 +94,7 @@ it('marks a stop whose event is gone in the lecture’s list, and names it befor
   expect(app().sceneEditor?.problems).toEqual([fillTemplate(en.sceneProblems.momentLost, { stop: 2 })]);
   togglePresentationMode();
   await settle();
-  expect([app().dialog?.kind, app().view.mode]).toEqual(['lectureProblems', undefined]);
+  expect([app().dialog?.kind, app().linkOptions.mode]).toEqual(['lectureProblems', undefined]);
 
   render(<EditorScreen />);
   expect(screen.getByRole('navigation', { name: author.items })).toHaveTextContent(author.momentLost);

@@ -212,6 +212,6 @@ it('presents the whole lecture, and first names an unfinished question', async (
   expect(dialog).toMatchObject({ problems: [{ text: author.itemProblem(1, 'Split vote', author.gapKinds.question) }] });
 
   if (dialog?.kind === 'lectureProblems') act(dialog.present);
-  await expect.poll(() => app().view.mode).toBe('presentation');
+  await expect.poll(() => app().linkOptions.mode).toBe('presentation');
   expect(getActiveLecture(app())).toEqual(toLecture(saved()));
 });

@@ -207,9 +207,9 @@ it('never leaves F5 to the browser in front of a class', async () => {
   expect(press('F5')).toBe(false);
 
   startPresenting('presentation');
-  expect([press('F5'), press('Esc'), press('F5'), app().view.mode]).toEqual([true, true, true, 'presentation']);
+  expect([press('F5'), press('Esc'), press('F5'), app().linkOptions.mode]).toEqual([true, true, true, 'presentation']);
   startPresenting('speaker');
-  expect([press('F5'), app().view.mode]).toEqual([true, 'speaker']);
+  expect([press('F5'), app().linkOptions.mode]).toEqual([true, 'speaker']);
 });
 
 it('belongs to the stop at which it was made, also if that reveals an earlier answer', async () => {

@@ -101,7 +101,7 @@ describe('the space-time diagram', () => {
     const { container } = render(<SpaceTimeView />);
     seekStep(0);
     expect(container.querySelector('.st-slants')).not.toBeEmptyDOMElement();
-    act(() => appStore.setState({ view: { mode: 'presentation' } }));
+    act(() => appStore.setState({ linkOptions: { mode: 'presentation' } }));
     expect(container.querySelector('.st-slants')).toBeEmptyDOMElement();
     expect(screen.queryByRole('combobox')).toBeNull();
   });

@@ -158,7 +158,7 @@ it('is automatic unless the scenario, the user or a frame fixes the speed', asyn
   expect(getFixedSpeed(app())).toBe(0.02);
   openDefaultRun();
   expect(getFixedSpeed(app())).toBeNull();
-  expect(getFixedSpeed({ ...app(), view: { mode: 'embed' } })).toBe(0.01);
+  expect(getFixedSpeed({ ...app(), linkOptions: { mode: 'embed' } })).toBe(0.01);
   render(<PlaybackBar />);
   expect(screen.getByRole('button', { name: `${en.transport.automatic} ${en.transport.speed}` })).not.toHaveClass(
     'changed',

@@ -136,15 +136,15 @@ it('leads from a scene to the variant that continues it, and then to the next sc
 
 it('leads to the next scene of the playlist', async () => {
   await openAt('old-term-trap', 13);
-  act(() => appStore.setState({ view: { list: 'old-term-trap,same-log' } }));
+  act(() => appStore.setState({ linkOptions: { list: 'old-term-trap,same-log' } }));
   expect(screen.getByRole('button', { name: en.scenePlayback.nextScene('Same log, same state') })).toBeInTheDocument();
-  act(() => appStore.setState({ view: { list: 'same-log,old-term-trap' } }));
+  act(() => appStore.setState({ linkOptions: { list: 'same-log,old-term-trap' } }));
   expect(
     screen.queryByRole('button', {
       name: anyOf(en.scenePlayback.nextScene(ANY), en.playlists.next(ANY), en.playlists.nextScene),
     }),
   ).toBeNull();
-  act(() => appStore.setState({ view: {} }));
+  act(() => appStore.setState({ linkOptions: {} }));
 });
 
 it('accepts an answer, plays to the deciding event, and shows the result and the reason', async () => {
@@ -165,11 +165,11 @@ it('accepts an answer, plays to the deciding event, and shows the result and the
 
 it('does not persist answers when embedded in an iframe', async () => {
   await openAt('stale-read', 5);
-  act(() => appStore.setState(({ view }) => ({ view: { ...view, mode: 'embed' } })));
+  act(() => appStore.setState(({ linkOptions }) => ({ linkOptions: { ...linkOptions, mode: 'embed' } })));
   await userEvent.click(screen.getByRole('button', { name: /^9, because C2 wrote/ }));
   expect(app().guesses).toEqual({ 4: 0 });
   expect(persistedAnswers.get()).toEqual({});
-  act(() => appStore.setState({ view: {} }));
+  act(() => appStore.setState({ linkOptions: {} }));
 });
 
 it('gives the focus of “Continue” to the group of answers, so that pressing on does not skip the question', async () => {

@@ -36,7 +36,7 @@ const settle = () => act(async () => {});
 
 async function load(id: string, mode: 'presentation' | 'embed' | undefined): Promise<readonly StopJson[]> {
   const { beats: stops = [] } = await openSceneAt(id);
-  act(() => appStore.setState({ view: mode === undefined ? {} : { mode } }));
+  act(() => appStore.setState({ linkOptions: mode === undefined ? {} : { mode } }));
   return stops;
 }
 

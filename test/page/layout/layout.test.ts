@@ -56,11 +56,13 @@ function formatSlots({ main, beside, tabs }: Layout): string {
 }
 
 const DEBUGGER = { savedPanes: { isDebuggerOpen: true, sidePanes: [] } };
-const PRESENTED = { view: { mode: 'presentation' } };
+const PRESENTED = { linkOptions: { mode: 'presentation' } };
 const FOLDED = { scene: { primaryPane: 'cluster' } } as const;
 const DIAGRAM = { scene: { hasDiagram: true, primaryPane: 'picture' } } as const;
 const TABLE_ALONE = { scene: { isTableAlone: true } };
-const frame = (...panels: string[]): Given => ({ view: { mode: 'embed', ...(panels.length > 0 && { panels }) } });
+const frame = (...panels: string[]): Given => ({
+  linkOptions: { mode: 'embed', ...(panels.length > 0 && { panels }) },
+});
 const opened = (...sidePanes: PaneId[]): Given => ({ panes: { isDebuggerOpen: false, sidePanes }, tabs: sidePanes });
 
 const ALL_TABS = '*cluster/logs/story/spaceTime/details/code';
@@ -189,7 +191,7 @@ it.each<[string, Given, landscape: string, portrait: string]>([
 ])('the presentation shows %s', (_, given, landscape, portrait) => {
   for (const mode of ['presentation', 'speaker']) {
     const slots = (['projector', 'phone'] as const).map((screen) =>
-      formatSlots(layOut(screen, { ...given, view: { mode } })),
+      formatSlots(layOut(screen, { ...given, linkOptions: { mode } })),
     );
     expect(slots).toEqual([landscape, portrait]);
   }
@@ -262,7 +264,7 @@ describe('an ordinary stop of a scene with questions', () => {
     ['in a spacious window', {}, 'reading'],
     ['in a low window', { isSpacious: false }, null],
     ['in a presentation', PRESENTED, null],
-    ['in an embedded page', { view: { mode: 'embed' } }, null],
+    ['in an embedded page', { linkOptions: { mode: 'embed' } }, null],
     ['in the debugger', DEBUGGER, 'debugger'],
     ['without its questions', withoutQuestions, null],
   ])('has the right column %s', (_, given, column) => {

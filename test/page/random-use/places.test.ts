@@ -55,13 +55,13 @@ const SEQUENCE = fc.record({
 });
 
 /** What a scene or a tool may take over from the place in which it is opened. A link takes over nothing. */
-const INHERITED = ['view', 'panes', 'columns', 'everyEvent', 'isEditingCode'];
+const INHERITED = ['linkOptions', 'panes', 'columns', 'everyEvent', 'isEditingCode'];
 
 const without = (place: PlainPlace, ...names: readonly string[]): PlainPlace => omit(place, ...names);
 
 /** Undo and the ways back neither start nor end a presentation. */
 function withoutMode(place: PlainPlace): PlainPlace {
-  return { ...place, view: (place['view'] as { list?: string }).list };
+  return { ...place, linkOptions: (place['linkOptions'] as { list?: string }).list };
 }
 
 /** The side panes that the user has left open are a preference of the browser. */

@@ -76,7 +76,7 @@ export function observe() {
     notes: readNotes().map(({ line, kind, message }) => `${line} ${kind} ${message}`),
     headline: readHeadline(),
     wayBack: readWayBack(),
-    mode: app().view.mode,
+    mode: app().linkOptions.mode,
     form: app().sceneEditor,
     debug: toLinkDebug(app()),
     linkNotes: app().notes,

@@ -34,14 +34,14 @@ async function runWithServers(count: number): Promise<HTMLElement> {
 describe.each(['#/scene/first-election?stop=2', '#/scene/first-election?stop=2&m=stage'])('%s', (address) => {
   async function expectWayBack(change: () => Promise<unknown>, servers: number): Promise<void> {
     await tab.load(address);
-    const { source, cursor, view } = app();
+    const { source, cursor, linkOptions } = app();
     await change();
     expect(serverCount(app().scenario)).toBe(servers);
 
     await tab.reload();
     render(<WhatIfActions />);
     fireEvent.click(screen.getByRole('button', { name: en.scenePlayback.toScene }));
-    expect(app()).toMatchObject({ source, cursor, view });
+    expect(app()).toMatchObject({ source, cursor, linkOptions });
     expect(serverCount(app().scenario)).toBe(5);
   }
 

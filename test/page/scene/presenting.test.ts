@@ -108,7 +108,7 @@ describe('the ninety-minute lecture', () => {
         describePosition(),
         getActiveQuestion(appStore.getState()),
         appStore.getState().dismissedStop,
-        appStore.getState().view,
+        appStore.getState().linkOptions,
       ];
       const restored = copyPlaceThroughJson();
       await startTestPage();
@@ -118,7 +118,7 @@ describe('the ninety-minute lecture', () => {
         describePosition(),
         getActiveQuestion(appStore.getState()),
         appStore.getState().dismissedStop,
-        appStore.getState().view,
+        appStore.getState().linkOptions,
       ]).toEqual(before);
       seen.add(describePosition());
     }
@@ -183,7 +183,7 @@ describe('a playlist', () => {
     await openSceneByRef({ id: 'same-log', variant: null });
     expect(await buildLinkHash()).toBe('#/scene/same-log');
     await openUrlHash('#/scene/old-term-trap/off?list=best-leader,old-term-trap/off');
-    expect(appStore.getState().view.list).toBe('best-leader,old-term-trap/off');
+    expect(appStore.getState().linkOptions.list).toBe('best-leader,old-term-trap/off');
     leavePlaylist();
     expect(await buildLinkHash()).toBe('#/scene/old-term-trap/off');
   });

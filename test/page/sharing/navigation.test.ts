@@ -27,8 +27,8 @@ it.each([
 ] as const)('a slow %s does not replace a later %s', async (slow, quick, scene) => {
   openRun({ raftlight: 1, servers: 3 });
   await Promise.all([SLOW[slow](scene), QUICK[quick]()]);
-  const { scenario, view } = appStore.getState();
-  expect([scenario.servers, view.list]).toEqual([4, undefined]);
+  const { scenario, linkOptions } = appStore.getState();
+  expect([scenario.servers, linkOptions.list]).toEqual([4, undefined]);
 });
 
 it('names a language that a handwritten link asks for and the page lacks', async () => {

@@ -78,7 +78,7 @@ const VALUES: Record<CarriedField, (state: AppState) => unknown> = {
     return [scenario, beats?.map((stop) => omit(stop, 'notes'))];
   },
   // A changed scene arrives as a run of its own, outside the course.
-  view: (state) => {
+  linkOptions: (state) => {
     const isScene = state.source.kind === 'scene' && getCurrentRun(state).kind === 'scene';
     return isScene && getComparedBranches(state) === null ? getPlaylistLinkView(state).list : undefined;
   },

@@ -69,7 +69,7 @@ it('keeps the panes of a link beside the picture, until they are closed or anoth
 it('neither reads nor writes the saved panes in a frame', () => {
   act(() => openPane('code'));
   const saved = localStorage.getItem('raftlight.panels');
-  appStore.setState({ view: { mode: 'embed' } });
+  appStore.setState({ linkOptions: { mode: 'embed' } });
   openDefaultRun();
   render(<LivePicture />);
   act(() => openPane('details'));
@@ -94,16 +94,16 @@ it('opens the debugger with one press, keeps them for the next scene, and hides 
   render(<LivePicture />);
   act(toggleDebugger);
   await openSceneAt('two-leaders');
-  act(() => appStore.setState({ view: { mode: 'presentation' } }));
+  act(() => appStore.setState({ linkOptions: { mode: 'presentation' } }));
   expect(shown()).toEqual([cluster, logs]);
-  act(() => appStore.setState({ view: {} }));
+  act(() => appStore.setState({ linkOptions: {} }));
   await waitFor(() => expect(shown()).toEqual(WORKBENCH));
   act(toggleDebugger);
   expect(shown()).toEqual([cluster, logs]);
 });
 
 it('brings a panel to the front of the slot that it shares with another', () => {
-  appStore.setState({ view: { mode: 'embed' } });
+  appStore.setState({ linkOptions: { mode: 'embed' } });
   openDefaultRun();
   render(<LivePicture screen="laptop" />);
   act(() => openPane('details'));

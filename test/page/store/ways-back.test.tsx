@@ -156,7 +156,7 @@ describe('in a tab', () => {
     await tab.load('#/scene/up-to-date-log?list=course');
     const course = readPlace();
     await play(() => openOwnWork(1));
-    expect([app().view.list, getLayout(app()).isDebugging]).toEqual([undefined, true]);
+    expect([app().linkOptions.list, getLayout(app()).isDebugging]).toEqual([undefined, true]);
 
     await play(UNDO);
     expect(readPlace()).toEqual(course);
@@ -265,7 +265,7 @@ describe('in a tab', () => {
   it('does not end a presentation by undo', async () => {
     await tab.load(RUN);
     await play(TOOLS.scene, { kind: 'present' }, UNDO);
-    expect([app().source.kind, app().view.mode]).toEqual(['link', 'presentation']);
+    expect([app().source.kind, app().linkOptions.mode]).toEqual(['link', 'presentation']);
   });
 });
 

@@ -95,7 +95,7 @@ export function ClassAnswers({ children }: FeatureSlotProps['answers']) {
   if (poll !== null) {
     // If there is a speaker window, counts are entered there, so the audience does not see them before the discussion.
     const hasFields =
-      poll.isOpen && classState.key === null && state.view.mode !== 'speaker' && !isProjectorWindow(state);
+      poll.isOpen && classState.key === null && state.linkOptions.mode !== 'speaker' && !isProjectorWindow(state);
     const right = poll.stage === 'resolved' ? getCorrectPollAnswer(state, poll) : null;
     return <PollResults poll={poll} hasBars={poll.hasBars} hasFields={hasFields} right={right} />;
   }

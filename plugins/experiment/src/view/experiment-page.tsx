@@ -48,7 +48,7 @@ export default function ExperimentPage() {
   const { experiments: messages } = texts;
   const { now, problem } = useExperimentState();
   const [written, setWritten] = useState<ExperimentFormState>(() =>
-    parseExperimentForm(appStore.getState().view.experiment),
+    parseExperimentForm(appStore.getState().linkOptions.experiment),
   );
   /** Setting a new object restarts the experiment, even if its content is equal. */
   const [submitted, setSubmitted] = useState(written);

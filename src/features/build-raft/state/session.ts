@@ -204,7 +204,7 @@ function describeUnknownStep(written: string, { language }: AppState): string {
 async function readOwnWork(step: number, { page, afterOpen }: LinkContext): Promise<Place> {
   const { run, onOpened } = await prepareStep(step, false, page.language);
   afterOpen(onOpened);
-  return createToolPlace({ ...page, view: omit(page.view, 'build') }, 'lab', run);
+  return createToolPlace({ ...page, linkOptions: omit(page.linkOptions, 'build') }, 'lab', run);
 }
 
 /** Returns the place of `#/build`, `#/build/7` or `#/build?due=5`. */
@@ -225,7 +225,7 @@ export function readStepLink(
 /** Puts a link's run into its step. Code other than the user's own goes into the first one that it fails. */
 export async function readHandedInLink(linked: Place, written: string, context: LinkContext): Promise<Place> {
   const { page, remark, afterOpen } = context;
-  const place = { ...linked, view: omit(linked.view, 'build') };
+  const place = { ...linked, linkOptions: omit(linked.linkOptions, 'build') };
   const step = parseStepNumber(written);
   if (step === undefined) {
     remark(describeUnknownStep(written, page));

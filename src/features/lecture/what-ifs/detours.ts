@@ -48,7 +48,7 @@ function findFinishedStop(state: AppState): number | null {
 }
 
 export function listOfferedWhatIfs(state: AppState): readonly ClassWhatIf[] {
-  const whatIfs = getOriginalPosition(state, state.view)?.item.whatIfs ?? [];
+  const whatIfs = getOriginalPosition(state, state.linkOptions)?.item.whatIfs ?? [];
   const finished = whatIfs.length === 0 ? null : findFinishedStop(state);
   return finished === null ? [] : whatIfs.filter((whatIf) => findOfferingStop(state, whatIf) === finished);
 }

@@ -80,7 +80,7 @@ export async function announceWhatIfs(isOver: boolean): Promise<void> {
 
 async function record(state: AppState): Promise<void> {
   const { original } = getCurrentRun(state);
-  const position = getOriginalPosition(state, state.view);
+  const position = getOriginalPosition(state, state.linkOptions);
   const { spec } = currentTimeline(state);
   const { latest } = recorder();
   const isKnown = latest?.spec === spec && state.cursor.step <= latest.endStep;
@@ -159,8 +159,8 @@ function findEntry({ entries }: SavedLecture, { item, index }: PlaylistPosition)
 }
 
 /** Returns the user's own lecture if that is being presented. Any other is stored as a borrowed one. */
-function findOrBorrow(position: PlaylistPosition, { view, language }: AppState): SavedLecture {
-  const borrowedFrom = hash64(view.list ?? '');
+function findOrBorrow(position: PlaylistPosition, { linkOptions, language }: AppState): SavedLecture {
+  const borrowedFrom = hash64(linkOptions.list ?? '');
   const saved = getSavedLectures().find(
     (lecture) =>
       (lecture.id === position.id || lecture.borrowedFrom === borrowedFrom) &&

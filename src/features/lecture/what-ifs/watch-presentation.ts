@@ -13,7 +13,7 @@ const presentation = pageState(() => ({ hasWhatIfs: false }));
 
 /** The speaker's window follows the audience's, and records for both. */
 function showsClassWhatIf(state: AppState): boolean {
-  if (!isPresentationMode(state) || state.view.list === undefined || isProjectorWindow(state)) return false;
+  if (!isPresentationMode(state) || state.linkOptions.list === undefined || isProjectorWindow(state)) return false;
   return getCurrentRun(state).kind === 'whatIf';
 }
 

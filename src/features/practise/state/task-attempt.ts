@@ -143,7 +143,7 @@ function hasTaskSettings(scenario: Scenario, { start }: PractiseTask): boolean {
 export function readTaskLink(place: Place, context: LinkContext): Place {
   const { page, request, remark, afterOpen } = context;
   const texts = getPractiseTexts(page.language);
-  const name = request?.kind === 'task' ? request.name : (place.view.task ?? '');
+  const name = request?.kind === 'task' ? request.name : (place.linkOptions.task ?? '');
   const task = findTaskByNameOrNumber(name);
   if (task === undefined) {
     if (request !== null) afterOpen(() => openRoute('practise'));

@@ -102,7 +102,7 @@ export function openSavedRule(text: string, id: string | undefined): void {
 
 /** Adds the editor for the rule that a link names, and schedules its verdict. A link to a moment keeps that in view. */
 export function withLinkedRule(place: Place, { page, afterOpen }: LinkContext): Place {
-  const name = CUSTOM_RULE_NAMES.find((ruleName) => ruleName === place.view.rule);
+  const name = CUSTOM_RULE_NAMES.find((ruleName) => ruleName === place.linkOptions.rule);
   if (name === undefined) return place;
 
   const source = place.scenario.rules?.[name] ?? CUSTOM_RULES[name].raft;

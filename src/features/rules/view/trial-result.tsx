@@ -108,7 +108,7 @@ function subscribeToResize(onResize: () => void): () => void {
 const getProjectorZoom = (): number => Math.min(innerHeight / PROJECTOR_LAYOUT_HEIGHT, innerWidth / MIN_LAYOUT_WIDTH);
 
 function Stories({ trial }: Pick<Props, 'trial'>) {
-  const isPresenting = useAppState(({ view }) => view.mode === 'presentation');
+  const isPresenting = useAppState(({ linkOptions }) => linkOptions.mode === 'presentation');
   const projectorZoom = useSyncExternalStore(subscribeToResize, getProjectorZoom);
   const texts = useFeatureTexts(getRuleTexts);
   const shown = getShownCounterexample(trial);

@@ -10,7 +10,7 @@ import { getDraft, prepareDraft } from './script-drafts.ts';
 export async function readScript(
   written: string,
   source: ScenarioOrigin,
-  { language, view }: Pick<AppState, 'language' | 'view'>,
+  { language, linkOptions }: Pick<AppState, 'language' | 'linkOptions'>,
 ): Promise<Result<ToolRun, string>> {
   const text = normalizeScriptText(written);
   // A file or a link with only a script means plain Raft, whatever code the current run has.
@@ -19,7 +19,7 @@ export async function readScript(
 
   // A frame has no editor to show mistakes in, and a file with another ending may be a server's log.
   const mayBeOtherFile = source.kind === 'file' && !/\.raft$/i.test(source.name);
-  const isFrame = view.mode === 'embed';
+  const isFrame = linkOptions.mode === 'embed';
   if (problems.length > 0 && (mayBeOtherFile || isFrame)) return fail(problems.map(formatScenarioProblem).join('\n'));
 
   const last = script?.lines.at(-1);

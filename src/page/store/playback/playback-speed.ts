@@ -12,6 +12,6 @@ export const PLAYBACK_SPEEDS: readonly number[] = [0.001, 0.002, 0.005, 0.01, 0.
 export const DEFAULT_SPEED = 0.01;
 
 /** Returns the speed of playback, or null for the automatic pace. A frame has none, because its host page times it. */
-export function getFixedSpeed({ speed, view }: Pick<AppState, 'speed' | 'view'>): number | null {
-  return speed ?? (view.mode === 'embed' ? DEFAULT_SPEED : null);
+export function getFixedSpeed({ speed, linkOptions }: Pick<AppState, 'speed' | 'linkOptions'>): number | null {
+  return speed ?? (linkOptions.mode === 'embed' ? DEFAULT_SPEED : null);
 }

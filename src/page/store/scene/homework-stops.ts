@@ -11,8 +11,8 @@ const getCachedStops = createWeakCache<readonly RunStop[], readonly RunStop[]>()
 
 /** Adds the result to a script's stops if it is homework. The others keep their indexes, which links refer to. */
 export function withHomeworkStops(stops: readonly RunStop[], state: AppState): readonly RunStop[] {
-  const { source, scenario, view, language } = state;
-  const isPresented = view.mode === 'presentation' || view.mode === 'speaker';
+  const { source, scenario, linkOptions, language } = state;
+  const isPresented = linkOptions.mode === 'presentation' || linkOptions.mode === 'speaker';
   if (source.kind !== 'own' || isPresented || hasStopList(scenario)) return stops;
 
   return getCachedStops(stops, [scenario.title, language], () => {

@@ -13,7 +13,7 @@ import { getStopSelection } from './stop-selection.ts';
 /** What the two windows of a presentation share, apart from the mode and the motion of the cursor. */
 type PresentationProgress = Omit<
   Pick<AppState, FieldName<'document' | 'view' | 'transient', 'projector'>>,
-  'cursor' | 'view' | 'glide'
+  'cursor' | 'linkOptions' | 'glide'
 >;
 
 /** Makes playback pause when it reaches a position. */

@@ -9,21 +9,23 @@ import type { RouteLocation, Viewport } from './view-types.ts';
 /** Actions that concern the whole page: its link, mode, language and size. */
 
 export function enterViewMode(mode: 'presentation' | 'speaker'): void {
-  appStore.setState(({ view }) => ({ view: { mode, ...pickPlaylist(view) }, firstVisit: false }));
+  appStore.setState(({ linkOptions }) => ({ linkOptions: { mode, ...pickPlaylist(linkOptions) }, firstVisit: false }));
 }
 
 export function leaveViewMode(): void {
-  appStore.setState(({ view }) => ({ view: pickPlaylist(view) }));
+  appStore.setState(({ linkOptions }) => ({ linkOptions: pickPlaylist(linkOptions) }));
 }
 
 /** Activates a playlist, given as `formatLecture` writes it. */
 export function enterPlaylist(list: string, item?: number): void {
-  appStore.setState(({ view }) => ({ view: { ...withoutPlaylist(view), list, ...(item !== undefined && { item }) } }));
+  appStore.setState(({ linkOptions }) => ({
+    linkOptions: { ...withoutPlaylist(linkOptions), list, ...(item !== undefined && { item }) },
+  }));
 }
 
 /** Deactivates the playlist and stays on the current scene. */
 export function leavePlaylist(): void {
-  appStore.setState(({ view }) => ({ view: withoutPlaylist(view) }));
+  appStore.setState(({ linkOptions }) => ({ linkOptions: withoutPlaylist(linkOptions) }));
 }
 
 export function startOpeningLink(): void {
@@ -35,7 +37,9 @@ export function finishOpeningLink(): void {
 }
 
 /** Applies the options and the language of a link whose run cannot be opened, so that a frame stays a frame. */
-export function applyLinkSettings(settings: Partial<Pick<AppState, 'view' | 'language' | 'languageOfLink'>>): void {
+export function applyLinkSettings(
+  settings: Partial<Pick<AppState, 'linkOptions' | 'language' | 'languageOfLink'>>,
+): void {
   appStore.setState(settings);
 }
 

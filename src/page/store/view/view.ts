@@ -27,7 +27,7 @@ import type {
  */
 export interface PlaceView {
   /** The options of the link that opened the page: mode, theme, playlist, and the panes of a frame. */
-  readonly view: LinkViewOptions;
+  readonly linkOptions: LinkViewOptions;
   /** Whether a presentation has gone past its last stop. */
   readonly isAtClosingScreen: boolean;
   /** True during the first visit: free play, with a bet and one suggestion at a time in a strip above the panes. */
