@@ -34,7 +34,7 @@ const page = await browser.newPage({
   serviceWorkers: 'block',
 });
 await page.goto(`${server.resolvedUrls?.local[0] ?? ''}#/scene/leader-changes?s=80&m=embed`);
-await page.locator('.frame-bar').waitFor();
+await page.locator('.embed-bar').waitFor();
 await page.waitForFunction(() => !document.documentElement.hasAttribute('data-busy'));
 await page.waitForFunction(() => window.raftlight?.position().step === 80);
 await page.evaluate(() => document.fonts.ready);

@@ -93,7 +93,7 @@ const STYLE = [
   '#first-frame svg[data-fit] { width: 100%; height: 100% }',
   // The table is centred by its drawing, so that it stays in its pane at any height.
   '#first-frame .logs-view { grid-template-rows: minmax(0, 1fr) }',
-  '#first-frame .log-frame { min-height: 0; margin: 0 !important }',
+  '#first-frame .log-box { min-height: 0; margin: 0 !important }',
   '[data-first-frame] #late { position: fixed; bottom: 25%; z-index: 6; padding: 1em; background: var(--surface-raised); box-shadow: var(--shadow-pop); animation-delay: 8s }',
   ...SCREENS.map(
     ({ media }, index) => `@media ${media} { #first-frame > :nth-child(${index + 1}) { display: block } }`,

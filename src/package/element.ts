@@ -2,9 +2,9 @@ import { parseDurationMs } from '#base/time.ts';
 import type { PlayedMoment, RunAction, RunViolation } from './run.ts';
 
 /** A position to seek to: right after an event, or at a virtual time. */
-type FramePlace = { readonly step: number } | { readonly ms: number };
+type IframePlace = { readonly step: number } | { readonly ms: number };
 
-export type { FramePlace as Place };
+export type { IframePlace as Place };
 
 /** The attributes of `<raft-light>`. */
 export interface RaftLightAttributes {
@@ -36,8 +36,8 @@ type Listening<Options> = <Name extends keyof RaftLightEvents>(
   options?: boolean | Options,
 ) => void;
 
-/** A command for the page in the frame (src/page/shell/embedding/embed-host.ts). */
-interface FrameMessage {
+/** A command for the page in the iframe (src/page/shell/embedding/embed-host.ts). */
+interface IframeMessage {
   readonly raftlight: string;
   readonly text?: string;
 }
@@ -68,7 +68,7 @@ async function getDefaultPageUrl(): Promise<string> {
  * The iframe's name. Some sites answer unknown URLs with their own page, which then loads inside the iframe instead of
  * Raftlight. A `<raft-light>` on that page detects this by its window's name.
  */
-const FRAME_NAME = 'raft-light';
+const IFRAME_NAME = 'raft-light';
 /**
  * How long after the iframe loads to wait for its first message before showing an error. A later response still works.
  */
@@ -105,23 +105,23 @@ export class RaftLight extends Element {
    */
   private readonly inside = this.attachShadow({ mode: 'open' });
   private readonly sentence = document.createElement('p');
-  private frame: HTMLIFrameElement | null = null;
+  private iframe: HTMLIFrameElement | null = null;
   /** True once the iframe has responded or timed out. */
   private isSettled = false;
   /** The commands derived from the attributes, held until the iframe is ready. */
   private opening: readonly object[] = [];
   /** Commands issued before the iframe was ready. Null once it is. */
-  private waiting: FrameMessage[] | null = [];
+  private waiting: IframeMessage[] | null = [];
   /**
    * The commands sent right after those in `opening`. If the scenario is refused, the iframe is discarded, so they are
    * kept to be queued again.
    */
-  private sentAtStart: readonly FrameMessage[] = [];
-  /** Whether the frame is empty because its scene or scenario could not be opened. Only `open()` can fill it again. */
+  private sentAtStart: readonly IframeMessage[] = [];
+  /** Whether the iframe is empty because its scene or scenario could not be opened. Only `open()` can fill it again. */
   private hasFailed = false;
 
   connectedCallback(): void {
-    if (window.name === FRAME_NAME) return parent.postMessage({ raftlight: 'stranger' }, '*');
+    if (window.name === IFRAME_NAME) return parent.postMessage({ raftlight: 'stranger' }, '*');
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(STYLES);
     this.inside.adoptedStyleSheets = [sheet];
@@ -133,12 +133,12 @@ export class RaftLight extends Element {
   disconnectedCallback(): void {
     removeEventListener('message', this.hear);
     this.inside.replaceChildren();
-    this.frame = null;
+    this.iframe = null;
     this.waiting = [];
   }
 
   attributeChangedCallback(): void {
-    if (this.frame !== null) void this.show();
+    if (this.iframe !== null) void this.show();
   }
 
   play(): void {
@@ -150,7 +150,7 @@ export class RaftLight extends Element {
   }
 
   /** Seeks to an event or a virtual time. */
-  seek(place: FramePlace): void {
+  seek(place: IframePlace): void {
     this.ask('seek', place);
   }
 
@@ -166,35 +166,35 @@ export class RaftLight extends Element {
   }
 
   private empty(): HTMLIFrameElement {
-    const frame = document.createElement('iframe');
-    Object.assign(frame, { name: FRAME_NAME, title: this.title || 'Raftlight', className: 'unready' });
-    frame.allow = 'fullscreen; clipboard-write';
-    this.frame = frame;
+    const iframe = document.createElement('iframe');
+    Object.assign(iframe, { name: IFRAME_NAME, title: this.title || 'Raftlight', className: 'unready' });
+    iframe.allow = 'fullscreen; clipboard-write';
+    this.iframe = iframe;
     this.isSettled = false;
     this.hasFailed = false;
     this.sentAtStart = [];
     this.waiting ??= [];
     this.sentence.hidden = true;
-    this.inside.replaceChildren(frame, this.sentence);
-    return frame;
+    this.inside.replaceChildren(iframe, this.sentence);
+    return iframe;
   }
 
   private async show(): Promise<void> {
-    const frame = this.empty();
+    const iframe = this.empty();
     const scenario = this.getAttribute('scenario');
     const isInline = scenario === null || isInlineText(scenario);
     const [page, text] = await Promise.all([this.pageUrl(), isInline ? scenario : fetchScenarioText(scenario)]);
-    if (frame !== this.frame) return;
+    if (iframe !== this.iframe) return;
     if (scenario !== null && text === null)
       this.fail(`The scenario at ${scenario} could not be loaded. Check its address.`);
-    else this.load(frame, page, text, this.getAttribute('at')?.trim() ?? '');
+    else this.load(iframe, page, text, this.getAttribute('at')?.trim() ?? '');
   }
 
   private async pageUrl(): Promise<string | null> {
     return this.getAttribute('page') ?? getDefaultPageUrl().catch(() => null);
   }
 
-  /** Shows a message in place of the cluster. An empty frame keeps the element's size. */
+  /** Shows a message in place of the cluster. An empty iframe keeps the element's size. */
   private fail(message: string): void {
     this.waiting = [...this.sentAtStart, ...(this.waiting ?? [])];
     this.empty();
@@ -210,13 +210,13 @@ export class RaftLight extends Element {
     const text = calls[index]?.text;
     if (!this.hasFailed || text === undefined) return;
     this.waiting = calls.slice(index + 1);
-    const frame = this.empty();
+    const iframe = this.empty();
     const page = await this.pageUrl();
-    if (frame === this.frame) this.load(frame, page, text, '');
+    if (iframe === this.iframe) this.load(iframe, page, text, '');
   }
 
   /** Loads the page into the iframe. `text` is the scenario's text, if the element has one. */
-  private load(frame: HTMLIFrameElement, page: string | null, text: string | null, at: string): void {
+  private load(iframe: HTMLIFrameElement, page: string | null, text: string | null, at: string): void {
     if (page === null) return this.fail('Raftlight could not be loaded. Check the connection and reload this page.');
     const place = parsePosition(at);
     if (place === null && at !== '')
@@ -228,38 +228,38 @@ export class RaftLight extends Element {
     this.opening = opening;
 
     const scene = (text === null && this.getAttribute('scene')) || 'first-election';
-    frame.onload = () => setTimeout(() => frame === this.frame && this.sayNoAnswer(), RESPONSE_TIMEOUT_MS);
-    frame.src = `${page}#/scene/${scene}?m=embed`;
+    iframe.onload = () => setTimeout(() => iframe === this.iframe && this.sayNoAnswer(), RESPONSE_TIMEOUT_MS);
+    iframe.src = `${page}#/scene/${scene}?m=embed`;
   }
 
   private ask(type: string, payload: object = {}): void {
     const message = { raftlight: type, ...payload };
     if (this.waiting !== null) return void this.waiting.push(message);
     this.sentence.hidden = true;
-    this.frame?.contentWindow?.postMessage(message, '*');
+    this.iframe?.contentWindow?.postMessage(message, '*');
   }
 
   private readonly hear = ({ source, data }: MessageEvent<unknown>): void => {
-    const { frame } = this;
-    if (source !== frame?.contentWindow || typeof data !== 'object' || data === null) return;
+    const { iframe } = this;
+    if (source !== iframe?.contentWindow || typeof data !== 'object' || data === null) return;
     const { raftlight, ...detail } = data as { readonly raftlight?: unknown; readonly message?: string };
     if (raftlight === 'stranger') return this.sayNoAnswer();
     this.isSettled = true;
     if (raftlight === 'loading') return;
     if (raftlight === 'refused') this.fail(detail.message ?? '');
-    else if (raftlight === 'ready') this.begin(frame);
+    else if (raftlight === 'ready') this.begin(iframe);
     else if (raftlight === 'problem') this.say(detail.message ?? '');
     else if (typeof raftlight === 'string') this.dispatchEvent(new CustomEvent(raftlight, { detail, bubbles: true }));
   };
 
-  private begin(frame: HTMLIFrameElement): void {
+  private begin(iframe: HTMLIFrameElement): void {
     this.sentAtStart = this.waiting ?? [];
     const messages = [...this.opening, ...this.sentAtStart];
     this.opening = [];
     this.waiting = null;
-    frame.className = '';
+    iframe.className = '';
     if (this.sentence.textContent === this.noAnswer()) this.sentence.hidden = true;
-    for (const message of messages) frame.contentWindow?.postMessage(message, '*');
+    for (const message of messages) iframe.contentWindow?.postMessage(message, '*');
   }
 
   private noAnswer(): string {
@@ -280,7 +280,7 @@ export class RaftLight extends Element {
 }
 
 /** Parses `84`, `500ms` or `2 s`. Returns null for anything else. */
-function parsePosition(at: string): FramePlace | null {
+function parsePosition(at: string): IframePlace | null {
   if (/^\d+$/.test(at)) return { step: Number(at) };
   const ms = parseDurationMs(at);
   return ms === null ? null : { ms };

@@ -31,7 +31,7 @@ test('no action is cut off in the debugger’s pane on a wide screen', async ({ 
   await page.setViewportSize({ width: 1700, height: 1080 });
   await openFirstVisit(page);
   await page.getByRole('button', { name: en.topbar.debug, exact: true }).click();
-  await expect(page.locator('.live-wide.frame')).toBeVisible();
+  await expect(page.locator('.live-wide.two-columns')).toBeVisible();
 
   const cutOff = await page
     .locator('.action-bar span')

@@ -53,12 +53,12 @@ test('three notes go from a docked Share to a phone, and a reply with a change c
   const question = await copyLink(page);
 
   await receive(page, question, SMALL_PHONE);
-  const picture = await page.locator('.frame-picture').boundingBox();
+  const picture = await page.locator('.picture-column').boundingBox();
   for (const [index, text] of texts.entries()) {
     if (index > 0) await getButton(page, en.reader.next).click();
     await expect(page.getByRole('blockquote').filter({ hasText: text })).toBeInViewport({ ratio: 1 });
     await expect.poll(() => getStateHash(page)).toBe(moments[index]);
-    expect(await page.locator('.frame-picture').boundingBox()).toEqual(picture);
+    expect(await page.locator('.picture-column').boundingBox()).toEqual(picture);
   }
   await expect(page.locator('.pointed-value')).toBeInViewport({ ratio: 1 });
   expect(await findAxeViolations(page)).toEqual([]);

@@ -217,7 +217,7 @@ test('the instructions for a reveal.js deck produce an iframe that a clicker con
     await expect(slide('Only a server that has every committed entry.')).toBeHidden();
   });
   await test.step('the clicker stops at the last stop, and the frame says how to return', async () => {
-    const notice = frame.getByText(en.scenePlayback.frameEnded);
+    const notice = frame.getByText(en.scenePlayback.embedEnded);
     await expect(async () => {
       await lecture.keyboard.press('PageDown');
       expect(await notice.isVisible()).toBe(true);

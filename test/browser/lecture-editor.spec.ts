@@ -61,7 +61,7 @@ test('nothing in the speaker’s window moves during a scene', async ({ page }) 
   await page.evaluate(() => document.fonts.ready);
   const measure = () =>
     page
-      .locator('.speaker-frame, .speaker-controls > *, .speaker-overview, .speaker-side > *')
+      .locator('.speaker-miniature, .speaker-controls > *, .speaker-overview, .speaker-side > *')
       .evaluateAll((all) => all.map((element) => JSON.stringify(element.getBoundingClientRect())));
   const atStart = await measure();
   expect(atStart).toHaveLength(14);

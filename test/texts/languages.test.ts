@@ -23,7 +23,7 @@ await Promise.all(listLanguages().map(loadProtocolTexts));
 /** Texts that are the same in every language: Raft's field names, units, symbols and input examples. */
 const SAME_EVERYWHERE = new Set([
   ...['logs.match', 'logs.next', 'logs.matchZero', 'order.lamport', 'spacetime.stampNames.lamport', 'author.at'],
-  ...['dialogs.settings.ms', 'dialogs.settings.percent', 'embed.frameTitle', 'voteCode.raft'],
+  ...['dialogs.settings.ms', 'dialogs.settings.percent', 'embed.iframeTitle', 'voteCode.raft'],
   ...['commands.noop', 'eventWords.commands.noop', 'commands.other', 'things.readIndex', 'words.things.readIndex'],
 ]);
 /** Matches input examples, code, and the names of keys, fields and rules. */

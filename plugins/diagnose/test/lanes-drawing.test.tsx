@@ -6,7 +6,7 @@ import { diagnoseClusterLogs } from '../src/model/conclusions/investigate.ts';
 import { ClusterLogReader } from '../src/model/read/log-reader.ts';
 import { buildClusterDiagramData } from '../src/state/lanes.ts';
 import { localizeReportForTicket } from '../src/view/copy-report.tsx';
-import { computeLogDiagramFrame, LogDiagramSvg } from '../src/view/lanes.tsx';
+import { computeLogDiagramGeometry, LogDiagramSvg } from '../src/view/lanes.tsx';
 import { en } from './texts.ts';
 
 const SERVERS = ['s1', 's2', 's3']
@@ -36,13 +36,13 @@ function incidentOf(lines: readonly string[]) {
 
 function draw(lines: readonly string[]): void {
   const { report, lanes } = incidentOf(lines);
-  const frame = computeLogDiagramFrame(
+  const geometry = computeLogDiagramGeometry(
     { width: 800, height: 300 },
     { report, window: { fromUs: 0, spanUs: lanes.endUs } },
   );
   render(
     <svg role="img" aria-label="lanes">
-      <LogDiagramSvg report={report} lanes={lanes} frame={frame} />
+      <LogDiagramSvg report={report} lanes={lanes} geometry={geometry} />
     </svg>,
   );
 }

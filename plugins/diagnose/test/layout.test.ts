@@ -13,7 +13,7 @@ const HOUR_US = 3_600_000_000;
 const size = { width: 900, height: 300 };
 const startUs = Date.parse('2026-12-18T22:30:00Z') * 1000;
 
-function frameOf(fromUs: number, spanUs: number) {
+function geometryOf(fromUs: number, spanUs: number) {
   return createSpaceTimeGeometry(size, [1, 2], { fromUs, spanUs });
 }
 
@@ -33,23 +33,23 @@ describe('a day of logs', () => {
   );
 
   it('is drawn with no more segments than can be distinguished', () => {
-    const frame = frameOf(0, 24 * HOUR_US);
-    const seen = getLaneSegments(frame, changes, 1, 24 * HOUR_US);
+    const geometry = geometryOf(0, 24 * HOUR_US);
+    const seen = getLaneSegments(geometry, changes, 1, 24 * HOUR_US);
     expect(seen.length).toBeLessThan(300);
     expect(seen.at(-1)?.change.term).toBe(49_999);
-    expect(seen[0]?.x).toBe(frame.left);
+    expect(seen[0]?.x).toBe(geometry.left);
     for (const [place, { x, width }] of seen.entries())
-      expect(x + width).toBeCloseTo(seen[place + 1]?.x ?? frame.right, 5);
+      expect(x + width).toBeCloseTo(seen[place + 1]?.x ?? geometry.right, 5);
   });
 
   it('shows every change within a few seconds, and the state before them', () => {
-    const seen = getLaneSegments(frameOf(10_500_000, 5_000_000), changes, 2, 24 * HOUR_US);
+    const seen = getLaneSegments(geometryOf(10_500_000, 5_000_000), changes, 2, 24 * HOUR_US);
     expect(seen.map(({ change }) => change.term)).toEqual([10, 11, 12, 13, 14, 15]);
   });
 
   it('shows a short leaderless period as a visible bar', () => {
     const bar = /^M([\d.]+) 0H([\d.]+)V/.exec(
-      buildTimeRangeBarsPath(frameOf(0, 24 * HOUR_US), [{ fromUs: HOUR_US, toUs: HOUR_US + 1 }]),
+      buildTimeRangeBarsPath(geometryOf(0, 24 * HOUR_US), [{ fromUs: HOUR_US, toUs: HOUR_US + 1 }]),
     );
     expect(Number(bar?.[2]) - Number(bar?.[1])).toBeGreaterThanOrEqual(2);
   });
@@ -66,7 +66,7 @@ describe('a day of logs', () => {
 
 describe('the time axis below the lanes', () => {
   const labelsOf = (fromUs: number, spanUs: number): string[] =>
-    computeWallClockTicks(frameOf(fromUs, spanUs), startUs).map(({ label }) => label);
+    computeWallClockTicks(geometryOf(fromUs, spanUs), startUs).map(({ label }) => label);
 
   it('labels round times, with enough precision to distinguish them', () => {
     expect(labelsOf(0, HOUR_US)).toContain('23:00');

@@ -1,6 +1,6 @@
 import { US_PER_SECOND } from '#base/time.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
-import type { FrameJson, StopJson } from '#scenario/types.ts';
+import type { PanelJson, StopJson } from '#scenario/types.ts';
 import { compareCursors, type RunCursor, type SceneStop, StopFinder } from '#timeline/stop-finder.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 
@@ -28,9 +28,9 @@ export function locateStops(timeline: Timeline, stops: readonly StopJson[]): Sto
 }
 
 /** Locates the frames of a stop's figure, as stops are located. Undefined for one that is not reached by `stop`. */
-export function locateFrames(
+export function locatePanels(
   timeline: Timeline,
-  frames: readonly FrameJson[],
+  frames: readonly PanelJson[],
   stop: RunCursor,
 ): (RunCursor | undefined)[] {
   const found = new StopFinder(timeline, frames.map(triggerFromJson), () => true).all();
@@ -51,7 +51,7 @@ export function listUnreachedFrames(timeline: Timeline, stops: readonly StopJson
   return locateStops(timeline, stops).flatMap(({ asked }, stopIndex) => {
     const frames = stops[stopIndex]?.figure?.frames;
     if (asked === undefined || frames === undefined) return [];
-    return locateFrames(timeline, frames, asked).flatMap((moment, frameIndex) =>
+    return locatePanels(timeline, frames, asked).flatMap((moment, frameIndex) =>
       moment === undefined ? { stopIndex, frameIndex } : [],
     );
   });

@@ -162,13 +162,13 @@ function Pictures({ pictures }: Pick<PrintedStop, 'pictures'>) {
   );
 }
 
-function Frames({ frames }: Pick<PrintedStop, 'frames'>) {
+function Panels({ panels }: Pick<PrintedStop, 'panels'>) {
   return (
-    <div className="printed-frames">
-      {frames.map(({ caption, svg }) => (
+    <div className="printed-panels">
+      {panels.map(({ caption, svg }) => (
         <figure key={caption}>
           <figcaption>{caption}</figcaption>
-          <InlineSvg className="printed-frame" svg={svg} />
+          <InlineSvg className="printed-panel" svg={svg} />
         </figure>
       ))}
     </div>
@@ -214,11 +214,11 @@ function PrintedWhatIfs({ scenes }: { readonly scenes: readonly PrintedScene[] }
 /** A figure gives answers away, so the key has it, and the students' handout does not. */
 function SceneFigures({ stops }: PrintedScene) {
   return stops
-    .filter(({ frames }) => frames.length > 0)
-    .map(({ stopIndex, text, frames }) => (
+    .filter(({ panels }) => panels.length > 0)
+    .map(({ stopIndex, text, panels }) => (
       <section key={stopIndex} className="printed-story">
         <h2>{text}</h2>
-        <Frames frames={frames} />
+        <Panels panels={panels} />
       </section>
     ));
 }
@@ -227,12 +227,12 @@ function StopStrip({ stops }: { readonly stops: readonly PrintedStop[] }) {
   const { spacetime } = useFeatureTexts(getPicturesTexts);
   return (
     <ol className="printed-stops">
-      {stops.map(({ stopIndex, time, text, pictures, frames }, index) => (
-        <li key={stopIndex} data-wide={frames.length > 0 || undefined}>
+      {stops.map(({ stopIndex, time, text, pictures, panels }, index) => (
+        <li key={stopIndex} data-wide={panels.length > 0 || undefined}>
           <p className="printed-text">
             <b>{index + 1}.</b> <small>{spacetime.now(time)}</small> {text}
           </p>
-          {frames.length > 0 ? <Frames frames={frames} /> : <Pictures pictures={pictures} />}
+          {panels.length > 0 ? <Panels panels={panels} /> : <Pictures pictures={pictures} />}
         </li>
       ))}
     </ol>

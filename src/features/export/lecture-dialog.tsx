@@ -310,7 +310,7 @@ function buildEmbedHtml(scenes: readonly PlannedScene[], { embed }: PicturesText
     const heading = `<h3>${escapeHtml(title)}</h3>\n`;
     if (slide !== undefined) return heading + buildSlideHtml(slide);
 
-    const frame = buildIframeHtml(getPageBaseUrl().url + embedHash, embed.frameTitle(title));
+    const frame = buildIframeHtml(getPageBaseUrl().url + embedHash, embed.iframeTitle(title));
     return scenes.length === 1 ? frame : heading + frame;
   });
   return parts.join('\n');

@@ -15,8 +15,8 @@ import type { PageTextContext } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { listKnownPeers } from '#picture/cluster/connections.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
-import { prepareStopFigure } from '#picture/frames/stop-figure.ts';
 import { listLogRows } from '#picture/logs/log-facts.ts';
+import { prepareStopFigure } from '#picture/panels/stop-figure.ts';
 import { hasClocks } from '#picture/protocols/clock-chart.ts';
 import { buildStoryPages } from '#picture/story/export.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
@@ -35,8 +35,8 @@ export interface PrintedStop {
   readonly text: string;
   /** The pictures, printed side by side. */
   readonly pictures: readonly { readonly view: FigureName; readonly svg: string }[];
-  /** The frames of the stop's figure, which it has in place of pictures. */
-  readonly frames: readonly { readonly caption: string; readonly svg: string }[];
+  /** The panels of the stop's figure, which it has in place of pictures. */
+  readonly panels: readonly { readonly caption: string; readonly svg: string }[];
   readonly item: QuizItem | null;
 }
 
@@ -89,26 +89,26 @@ export async function buildPrintedStops(
     const pictures = views.map((name) => ({ view: name, svg: figureToSvg(FIGURE_BUILDERS[name](subject), 'light') }));
     const item = items.find((candidate) => candidate.stopIndex === stopIndex) ?? null;
     const text = describeStop(json, context);
-    const frames = printFrames(json, scene.scenario, subject, context);
-    printed.push({ stopIndex, time: formatFixedMs(atUs), text, pictures, frames, item });
+    const panels = printPanels(json, scene.scenario, subject, context);
+    printed.push({ stopIndex, time: formatFixedMs(atUs), text, pictures, panels, item });
   }
   return printed;
 }
 
-/** The size in pixels that the frames of a figure share, across the page. */
+/** The size in pixels that the panels of a figure share, across the page. */
 const PRINTED_FIGURE_SIZE = { width: 900, height: 290 };
 
-function printFrames(
+function printPanels(
   { figure }: StopJson,
   scenario: Scenario,
   { timeline, step, atUs, texts }: FigureInput,
   { localize }: PageTextContext,
-): PrintedStop['frames'] {
+): PrintedStop['panels'] {
   if (figure === undefined) return [];
 
-  const { frames } = prepareStopFigure({ scenario, timeline, stop: { step, atUs }, figure, texts, localize });
-  const size = { ...PRINTED_FIGURE_SIZE, width: PRINTED_FIGURE_SIZE.width / frames.length };
-  return frames.map(({ caption, picture }) =>
+  const { panels } = prepareStopFigure({ scenario, timeline, stop: { step, atUs }, figure, texts, localize });
+  const size = { ...PRINTED_FIGURE_SIZE, width: PRINTED_FIGURE_SIZE.width / panels.length };
+  return panels.map(({ caption, picture }) =>
     picture === null
       ? { caption: caption + texts.common.signs.colon + texts.scenePlayback.figure.unreached, svg: '' }
       : { caption, svg: figureToSvg(picture.draw(size), 'light') },

@@ -85,7 +85,7 @@ function selectReading(state: AppState) {
   };
 }
 
-/** It runs with the top bar, which neither a presentation nor a frame has. */
+/** It runs with the top bar, which neither a presentation nor an embed has. */
 function useProgressRecording(): void {
   const lecture = useAppState(getActiveLecture);
   const { index, stop, count, isDone } = useAppStateShallow(selectReading);

@@ -56,7 +56,7 @@ export default function SpeakerView() {
         </Button>
       </header>
       <section className="speaker-picture">
-        <div className={isHeld ? 'speaker-frame held' : 'speaker-frame'}>
+        <div className={isHeld ? 'speaker-miniature held' : 'speaker-miniature'}>
           <PresentationPicture />
           <p role="status" className="speaker-status">
             {isHeld ? speaker.held : status}

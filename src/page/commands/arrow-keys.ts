@@ -57,9 +57,9 @@ export function navigateByArrowKey(direction: 1 | -1): void {
 /** A clicker that went on into the heartbeats would never get back to the slides around an embedded scene. */
 export function advanceByKey(): void {
   const state = appStore.getState();
-  const hasFrameEnded = isEmbedded(state) && !state.playing && getArrowUnit() === 'stops' && isAtSceneEnd(state);
+  const hasEmbedEnded = isEmbedded(state) && !state.playing && getArrowUnit() === 'stops' && isAtSceneEnd(state);
 
-  if (hasFrameEnded) state.setNotice({ kind: 'info', text: getTexts(state.language).scenePlayback.frameEnded });
+  if (hasEmbedEnded) state.setNotice({ kind: 'info', text: getTexts(state.language).scenePlayback.embedEnded });
   else navigateByArrowKey(1);
 }
 

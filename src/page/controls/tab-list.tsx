@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import { isInFrame } from '../hooks/host-page.ts';
+import { isInIframe } from '../hooks/host-page.ts';
 import { Button } from './button.tsx';
 
 interface Props<Id> {
@@ -21,7 +21,7 @@ export function TabList<Id extends string>({ label, tabs, active, controls, onSe
     event.preventDefault();
     const next = (tabs.findIndex(({ id }) => id === active) + direction + tabs.length) % tabs.length;
     onSelect(tabs[next]?.id ?? active);
-    event.currentTarget.querySelectorAll('button')[next]?.focus({ preventScroll: isInFrame() });
+    event.currentTarget.querySelectorAll('button')[next]?.focus({ preventScroll: isInIframe() });
   };
   return (
     <div className="tab-list" role="tablist" aria-label={label} data-tabs={tabs.length} onKeyDown={onKeyDown}>

@@ -33,34 +33,34 @@ import { useAccentedStep } from './accented-step.ts';
 
 /** Overlays of the space-time diagram that follow the cursor and the selection. */
 
-interface FrameProps {
-  readonly frame: SpaceTimeGeometry;
+interface GeometryProps {
+  readonly geometry: SpaceTimeGeometry;
   readonly timeline: Timeline;
 }
 
 /** Draws an event's causal past as a filled area, or its causal future as an outline. */
 export function CausalConeArea({
-  frame,
+  geometry,
   timeline,
   cones,
   side,
-}: FrameProps & { readonly cones: CausalCones; readonly side: 'past' | 'future' }) {
+}: GeometryProps & { readonly cones: CausalCones; readonly side: 'past' | 'future' }) {
   const times = new Map([...cones[side]].map(([address, step]) => [address, timeline.index.atUs(step)]));
   return (
     <path
       className={side === 'past' ? 'st-cone' : 'st-cone-future'}
       {...meaningProps({ kind: side === 'past' ? 'causalPast' : 'causalFuture' })}
-      d={buildCausalConePath(frame, times, side)}
+      d={buildCausalConePath(geometry, times, side)}
     />
   );
 }
 
-interface HighlightsProps extends FrameProps, TimelineStep, Pick<SpaceTimeDrawing, 'slants'> {
+interface HighlightsProps extends GeometryProps, TimelineStep, Pick<SpaceTimeDrawing, 'slants'> {
   readonly cones: CausalCones | null;
 }
 
 /** Highlights the current event and its messages, the selected message, and the messages in the causal cones. */
-export function DiagramHighlights({ frame, timeline: { index }, step, slants, cones }: HighlightsProps) {
+export function DiagramHighlights({ geometry, timeline: { index }, step, slants, cones }: HighlightsProps) {
   const selection = useAppState((state) => state.selection);
   const accented = useAccentedStep(step);
 
@@ -70,9 +70,9 @@ export function DiagramHighlights({ frame, timeline: { index }, step, slants, co
   };
   const ring = (className: string, at: number) => {
     const address = index.server(at);
-    const x = timeToX(frame, index.atUs(at));
-    const isVisible = address !== null && x >= frame.left && x <= frame.right;
-    return isVisible && <circle className={className} cx={x} cy={getLaneY(frame, address)} r="9" />;
+    const x = timeToX(geometry, index.atUs(at));
+    const isVisible = address !== null && x >= geometry.left && x <= geometry.right;
+    return isVisible && <circle className={className} cx={x} cy={getLaneY(geometry, address)} r="9" />;
   };
 
   return (
@@ -96,15 +96,15 @@ export function DiagramHighlights({ frame, timeline: { index }, step, slants, co
 
 /** Draws the clients' requests as they are at the cursor, although the diagram around them may show the future. */
 export function RequestLanes({
-  frame,
+  geometry,
   timeline,
   step,
   placed,
-}: FrameProps & TimelineStep & { readonly placed: SpaceTimeDrawing['requests'] }) {
+}: GeometryProps & TimelineStep & { readonly placed: SpaceTimeDrawing['requests'] }) {
   const input = { timeline, step, name: useHostNamer(), texts: useTexts(), hidden: useAppState(getHiddenValues) };
   return (
     <g>
-      {drawRequestLanes(input, frame, placed).map((request) => (
+      {drawRequestLanes(input, geometry, placed).map((request) => (
         <RequestButton key={request.row.sentStep} request={request} />
       ))}
     </g>
@@ -112,19 +112,19 @@ export function RequestLanes({
 }
 
 /** Draws the election timer that has run out, while that is the subject. */
-export function TimeoutMark({ frame }: Pick<FrameProps, 'frame'>) {
+export function TimeoutMark({ geometry }: Pick<GeometryProps, 'geometry'>) {
   const context = { name: useHostNamer(), texts: useTexts() };
   const reason = useAppState((state) => getReason(state, getTopic(state)));
   const timeouts = reason?.kind === 'timeout' ? reason.timeouts : [];
-  return <SvgMarks marks={timeouts.flatMap((timeout) => drawTimeout(frame, timeout, context))} />;
+  return <SvgMarks marks={timeouts.flatMap((timeout) => drawTimeout(geometry, timeout, context))} />;
 }
 
 /** Draws the cursor line and the shade over the future. Both move by CSS transform, without repainting. */
 export function TimeCursor({
-  frame,
+  geometry,
   futureOpacity,
 }: {
-  readonly frame: SpaceTimeGeometry;
+  readonly geometry: SpaceTimeGeometry;
   readonly futureOpacity: number;
 }) {
   const moving = useRef<HTMLDivElement>(null);
@@ -132,14 +132,14 @@ export function TimeCursor({
   useEffect(
     () =>
       subscribeFrame(({ displayUs }) => {
-        const x = clamp(timeToX(frame, displayUs), frame.left, frame.right);
+        const x = clamp(timeToX(geometry, displayUs), geometry.left, geometry.right);
         moving.current?.style.setProperty('transform', `translateX(${Math.round(x)}px)`);
       }),
-    [frame],
+    [geometry],
   );
 
   return (
-    <div ref={moving} className="st-now" style={{ height: frame.bottom }}>
+    <div ref={moving} className="st-now" style={{ height: geometry.bottom }}>
       <div className="st-mask" style={{ opacity: futureOpacity }} />
     </div>
   );
@@ -149,20 +149,20 @@ export function TimeCursor({
  * Draws a row below the lanes for each claim, marking the intervals that refute or confirm it. The Details panel has
  * the text.
  */
-export function ClaimRows({ frame, timeline }: FrameProps) {
+export function ClaimRows({ geometry, timeline }: GeometryProps) {
   const labels = useTexts().claims;
   const scans = useAppState((state) => state.claims).map((claim) => getClaimScan(timeline, claim));
   useScans(scans, timeline.steps);
 
-  const x = (step: number): number => timeToX(frame, timeline.index.atUs(step));
+  const x = (step: number): number => timeToX(geometry, timeline.index.atUs(step));
   return scans.map(({ query, truths, step }, position) => {
-    const intervals = getTruthIntervals(truths, Math.max(0, step), highlightsWhereClaimHolds(query), x, frame);
-    const y = frame.bottom - (scans.length - position - 0.5) * CLAIM_ROW_HEIGHT;
+    const intervals = getTruthIntervals(truths, Math.max(0, step), highlightsWhereClaimHolds(query), x, geometry);
+    const y = geometry.bottom - (scans.length - position - 0.5) * CLAIM_ROW_HEIGHT;
     return (
       <g key={query.source} className="st-claims" {...meaningProps('decoration')}>
         <title>{query.source}</title>
-        <SvgMarks marks={[captionAt(frame.left - 8, y, labels.row(position + 1), { anchor: 'end' })]} />
-        <path className="claim-road" d={`M${frame.left} ${y}H${frame.right}`} />
+        <SvgMarks marks={[captionAt(geometry.left - 8, y, labels.row(position + 1), { anchor: 'end' })]} />
+        <path className="claim-road" d={`M${geometry.left} ${y}H${geometry.right}`} />
         <path
           className="claim-marks"
           d={intervals.map(({ from, to }) => `M${from} ${y - 5}H${to}v10H${from}Z`).join('')}

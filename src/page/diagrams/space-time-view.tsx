@@ -191,7 +191,7 @@ function hidesFuture(state: AppState): boolean {
   return isPresentationMode(state) || isAwaitingAnswer(state) || isQuestionAhead(state) || isAboutBars(state);
 }
 
-/** Lays out and draws the window. `timeline`, `step`, `frame` and `picture` always belong together, and may lag. */
+/** Lays out and draws the window. `timeline`, `step`, `geometry` and `picture` always belong together, and may lag. */
 function useDiagram(size: Size, showsIdle: boolean) {
   const texts = useTexts();
   const name = useHostNamer();
@@ -215,7 +215,7 @@ function useDiagram(size: Size, showsIdle: boolean) {
   const shown = useDeferredIfRunIsLong({ ...paced, lastStep, atUs, window: wanted });
   const { timeline, step, window } = shown;
   const { spec } = timeline;
-  const frame = useMemo(() => {
+  const geometry = useMemo(() => {
     const hosts = lanes.split(',').map(Number);
     const tracks = hosts.map((address) => countWantedTracks(spec, address));
     return { ...createSpaceTimeGeometry(size, hosts, window, claims, 12, tracks), left, right, scale };
@@ -232,20 +232,20 @@ function useDiagram(size: Size, showsIdle: boolean) {
     focusedServers: isAboutBars(state) ? getStopFocus(state).servers : undefined,
   }));
   const drawn = useMemo(() => {
-    const range = getVisibleStepRange(timeline, shown.lastStep, frame);
+    const range = getVisibleStepRange(timeline, shown.lastStep, geometry);
     // A small protocol stops where a message is sent, so its lanes and messages go on under the mask to show where it goes.
-    const untilUs = name.isSmallProtocol === true ? frame.window.fromUs + frame.window.spanUs : shown.atUs;
+    const untilUs = name.isSmallProtocol === true ? geometry.window.fromUs + geometry.window.spanUs : shown.atUs;
     const run = { timeline, step: shown.lastStep, atUs: untilUs, name, stamps, texts, ...focus };
     const passages =
       hidesIdle && range.passages !== null
         ? withoutIdleMessages(range.passages, timeline.index, keptStep)
         : range.passages;
-    return { stretch: range, picture: drawSpaceTimeDiagram(run, frame, { ...range, passages }, isDebugging) };
-  }, [timeline, shown.lastStep, shown.atUs, name, stamps, texts, frame, hidesIdle, keptStep, isDebugging, focus]);
+    return { stretch: range, picture: drawSpaceTimeDiagram(run, geometry, { ...range, passages }, isDebugging) };
+  }, [timeline, shown.lastStep, shown.atUs, name, stamps, texts, geometry, hidesIdle, keptStep, isDebugging, focus]);
 
   const endUs = scale.toAxis(atUs);
   const showAll = (): void => show({ fromUs: -endUs * 0.02, spanUs: Math.max(1000, endUs * 1.06) });
-  return { ...drawn, timeline, step, frame, svg, stamps, zoom: { zoomBy, showAll } };
+  return { ...drawn, timeline, step, geometry, svg, stamps, zoom: { zoomBy, showAll } };
 }
 
 /** Returns the causal cones to highlight and the reference event for comparisons. */
@@ -261,7 +261,7 @@ function Diagram() {
   const [box, size] = useElementSize<HTMLDivElement>();
   // Whether the debugger shows the heartbeats and retries that change nothing. Elsewhere they are always shown.
   const [showsIdle, setShowsIdle] = useState(false);
-  const { timeline, step, frame, svg, stamps, zoom, stretch: range, picture } = useDiagram(size, showsIdle);
+  const { timeline, step, geometry, svg, stamps, zoom, stretch: range, picture } = useDiagram(size, showsIdle);
   const { slants, stations } = picture;
   const hasLayerAbove = isSmallProtocol(timeline.spec);
   const hasSelection = useAppState(({ selection }) => selection !== null);
@@ -276,17 +276,17 @@ function Diagram() {
   const labels =
     pausedUs === null
       ? { below: picture.labels, above: [] }
-      : splitLabelsAtCursor(picture.labels, timeToX(frame, pausedUs));
+      : splitLabelsAtCursor(picture.labels, timeToX(geometry, pausedUs));
   const effects = showsFuture ? ofSelected : null;
 
-  const times = text.range(formatMs(xToTime(frame, frame.left)), formatMs(xToTime(frame, frame.right)));
+  const times = text.range(formatMs(xToTime(geometry, geometry.left)), formatMs(xToTime(geometry, geometry.right)));
   const { hosts } = timeline.worldAt(step);
   const initialStamps = hosts
     .filter(
       ({ address, state }) =>
         state.kind === 'process' && findAdjacentStepOfHost(timeline, address, step + 1, -1) === null,
     )
-    .flatMap(({ address }) => drawInitialStamp(frame, address, stamps));
+    .flatMap(({ address }) => drawInitialStamp(geometry, address, stamps));
 
   return (
     <div className="st-panel" style={{ '--lanes': hosts.length } as CSSProperties}>
@@ -304,35 +304,38 @@ function Diagram() {
           ref={svg}
           {...size}
           data-picture="current"
-          onClick={(event) => onClick(event, frame, picture)}
+          onClick={(event) => onClick(event, geometry, picture)}
           onContextMenu={(event) =>
             openMenuAtPointer(event, findSelectionForElement(event.target) ?? { kind: 'cluster' })
           }
           onKeyDown={(event) => onKeyDown(event, zoom)}
-          {...ariaRoleProps('group', (frame.scale.lineStarts === undefined ? times : '') + text.about(slants.length))}
+          {...ariaRoleProps(
+            'group',
+            (geometry.scale.lineStarts === undefined ? times : '') + text.about(slants.length),
+          )}
         >
-          {cones !== null && <CausalConeArea frame={frame} timeline={timeline} cones={cones} side="past" />}
-          {effects !== null && <CausalConeArea frame={frame} timeline={timeline} cones={effects} side="future" />}
+          {cones !== null && <CausalConeArea geometry={geometry} timeline={timeline} cones={cones} side="past" />}
+          {effects !== null && <CausalConeArea geometry={geometry} timeline={timeline} cones={effects} side="future" />}
           <MemoizedMarks marks={picture.marks} />
           {!playing && !hasSelection && hasLayerAbove && above !== null && (
-            <ProtocolAccents {...{ frame, timeline, step, stamps, slants, stations, above }} />
+            <ProtocolAccents {...{ geometry, timeline, step, stamps, slants, stations, above }} />
           )}
-          {!playing && <DiagramHighlights {...{ frame, timeline, step, slants }} cones={ofSelected} />}
+          {!playing && <DiagramHighlights {...{ geometry, timeline, step, slants }} cones={ofSelected} />}
           <MemoizedMarks marks={labels.below} />
           <SvgMarks marks={initialStamps} />
-          {!playing && <TimeoutMark frame={frame} />}
-          {!asking && <ClaimRows frame={frame} timeline={timeline} />}
+          {!playing && <TimeoutMark geometry={geometry} />}
+          {!asking && <ClaimRows geometry={geometry} timeline={timeline} />}
           <g>
-            {frame.addresses
+            {geometry.addresses
               .flatMap((address) => hosts.filter((host) => host.address === address))
               .map((host) => (
-                <LaneHeader key={host.address} frame={frame} host={host} />
+                <LaneHeader key={host.address} geometry={geometry} host={host} />
               ))}
           </g>
-          <Axis frame={frame} />
+          <Axis geometry={geometry} />
           <rect className="st-spot" width={2 * HIT_RADIUS} height={2 * HIT_RADIUS} />
         </SvgCanvas>
-        <TimeCursor frame={frame} futureOpacity={maskOpacity} />
+        <TimeCursor geometry={geometry} futureOpacity={maskOpacity} />
         {labels.above.length > 0 && (
           <SvgCanvas className="st-above" {...size}>
             <SvgMarks marks={labels.above} />
@@ -340,7 +343,7 @@ function Diagram() {
         )}
         {picture.requests.length > 0 && (
           <SvgCanvas className="st-above" data-picture="current" {...size}>
-            <RequestLanes {...{ frame, timeline, step }} placed={picture.requests} />
+            <RequestLanes {...{ geometry, timeline, step }} placed={picture.requests} />
           </SvgCanvas>
         )}
         {hasLayerAbove && <SvgCanvas ref={setAbove} className="st-above" {...size} />}
@@ -409,7 +412,7 @@ function Toolbar({
 }
 
 /** A lane's name, as a button for its host. The first one is a tab stop, and the arrow keys reach the others. */
-function LaneHeader({ frame, host }: { readonly frame: SpaceTimeGeometry; readonly host: ClusterHost }) {
+function LaneHeader({ geometry, host }: { readonly geometry: SpaceTimeGeometry; readonly host: ClusterHost }) {
   const id = host.address;
   const kind = isClient(id) ? 'client' : 'server';
   const name = useHostNamer()(id);
@@ -418,13 +421,13 @@ function LaneHeader({ frame, host }: { readonly frame: SpaceTimeGeometry; readon
     item: { kind, id },
     label,
     classes: ['st-head'],
-    isTabStop: id === frame.addresses[0],
+    isTabStop: id === geometry.addresses[0],
   });
-  const height = Math.min(28, frame.laneGap);
+  const height = Math.min(28, geometry.laneGap);
   return (
     <g {...selectableProps} {...{ [`data-${kind}`]: id }}>
-      <rect x="1" y={getLaneY(frame, id) - height / 2} width={frame.left - 12} height={height} rx="6" />
-      <SvgMarks marks={[drawLaneLabel(frame, id, name)]} />
+      <rect x="1" y={getLaneY(geometry, id) - height / 2} width={geometry.left - 12} height={height} rx="6" />
+      <SvgMarks marks={[drawLaneLabel(geometry, id, name)]} />
     </g>
   );
 }
@@ -445,8 +448,9 @@ function getPointerPosition({ currentTarget, clientX, clientY }: MouseEvent): Po
 }
 
 /** Dragging on the time axis moves the cursor. */
-function Axis({ frame }: { readonly frame: SpaceTimeGeometry }) {
-  const seek = (event: PointerEvent): void => appStore.getState().seekTime(xToTime(frame, getPointerPosition(event).x));
+function Axis({ geometry }: { readonly geometry: SpaceTimeGeometry }) {
+  const seek = (event: PointerEvent): void =>
+    appStore.getState().seekTime(xToTime(geometry, getPointerPosition(event).x));
   const grab = (event: PointerEvent): void => {
     if (event.button !== 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
@@ -454,7 +458,7 @@ function Axis({ frame }: { readonly frame: SpaceTimeGeometry }) {
     seek(event);
   };
 
-  const box = { x: frame.left, y: frame.bottom, width: frame.right - frame.left, height: 26 };
+  const box = { x: geometry.left, y: geometry.bottom, width: geometry.right - geometry.left, height: 26 };
   return (
     <rect
       className="st-scrub"
@@ -484,7 +488,7 @@ const MARKS_WITHOUT_CARD: readonly MarkKind[] = [
  */
 function onClick(
   event: MouseEvent<SVGSVGElement>,
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   { slants, stations }: SpaceTimeDrawing,
 ): void {
   const store = appStore.getState();
@@ -505,7 +509,7 @@ function onClick(
   const hit = findNearestMessageLine(slants, point, HIT_RADIUS);
   const isOnMark = mark !== null && !MARKS_WITHOUT_CARD.includes(mark.meaning.kind);
   if (hit === null || (isOnMark && !/lane$/i.test(mark.meaning.kind))) {
-    if (!hidesFuture(store)) store.seekTime(xToTime(frame, point.x));
+    if (!hidesFuture(store)) store.seekTime(xToTime(geometry, point.x));
     if (isOnMark) openMarkCard(mark);
     return;
   }

@@ -19,7 +19,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { DEFAULT_SPEED } from '../store/playback/playback-speed.ts';
 import { appStore } from '../store/store.ts';
-import { isInFrame, scrollsHostPage } from './host-page.ts';
+import { isInIframe, scrollsHostPage } from './host-page.ts';
 import { getWheelZoom } from './wheel-zoom.ts';
 
 /** The initial time span of a diagram in microseconds, long enough for an election and a few heartbeats. */
@@ -121,17 +121,17 @@ const MAX_ALWAYS_DRAWN_EVENTS = 200;
 /** The density is checked separately in this many equal parts of the window. */
 const DENSITY_BUCKETS = 8;
 
-/** Returns the steps and messages visible in a frame, limited to the first `steps` steps of the run. */
-export function getVisibleStepRange(timeline: Timeline, steps: number, frame: SpaceTimeGeometry): VisibleStepRange {
+/** Returns the steps and messages that the diagram shows, limited to the first `steps` steps of the run. */
+export function getVisibleStepRange(timeline: Timeline, steps: number, geometry: SpaceTimeGeometry): VisibleStepRange {
   const { index } = timeline;
-  const { left, right } = frame;
-  const fromUs = getTimeAtFraction(frame, 0);
-  const endUs = getTimeAtFraction(frame, 1);
+  const { left, right } = geometry;
+  const fromUs = getTimeAtFraction(geometry, 0);
+  const endUs = getTimeAtFraction(geometry, 1);
   const fromStep = Math.min(steps, index.stepAt(Math.max(0, fromUs)));
   const toStep = clamp(index.stepAt(Math.max(0, endUs)), fromStep, steps);
 
   const stepAt = (bucket: number): number =>
-    Math.min(toStep, index.stepAt(Math.max(0, getTimeAtFraction(frame, bucket / DENSITY_BUCKETS))));
+    Math.min(toStep, index.stepAt(Math.max(0, getTimeAtFraction(geometry, bucket / DENSITY_BUCKETS))));
   const counts = Array.from({ length: DENSITY_BUCKETS }, (_, bucket) => stepAt(bucket + 1) - stepAt(bucket));
   const isDense = Math.max(...counts) > ((right - left) / DENSITY_BUCKETS) * MAX_EVENTS_PER_PX;
   if (isDense && toStep - fromStep > MAX_ALWAYS_DRAWN_EVENTS) return { fromStep, toStep, passages: null };
@@ -229,8 +229,8 @@ export function watchTimeZoom(
       if (event instanceof WheelEvent) return !isSideways(event) && !scrollsHostPage(event);
       if ((event.target as Element).closest('[data-scrub],[data-server],[data-client]') !== null) return false;
       if (event instanceof MouseEvent) return event.button === 0;
-      // In a frame, one finger scrolls the page around it.
-      return !isInFrame() || (event as TouchEvent).touches.length > 1;
+      // In an embed, one finger scrolls the page around it.
+      return !isInIframe() || (event as TouchEvent).touches.length > 1;
     })
     .on('zoom', ({ transform, sourceEvent }: { transform: ZoomTransform; sourceEvent: unknown }) => {
       if (sourceEvent !== null) onChange(toWindow(transform));

@@ -70,7 +70,7 @@ export function openPane(pane: PaneId): void {
     sidePanes: SIDE_PANES.filter((other) => other === pane || sidePanes.includes(other)),
   });
 
-  // A frame keeps its own panes, and on a phone each pane is a tab. There the pane is added for this scene only.
+  // An embed keeps its own panes, and on a phone each pane is a tab. There the pane is added for this scene only.
   // The code needs the debugger's stepping buttons and breakpoints on a phone too.
   const isPhone = screen === 'phone' || screen === 'sideways';
   const keepsPicture = shell === 'embed' || (isPhone && pane !== 'code');

@@ -26,7 +26,7 @@ import { resizeViewport } from '../store/view/page-actions.ts';
 import type { PaneId } from '../store/view/pane-choice.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
 import type { Layout, SceneFacts } from './layout.ts';
-import { computeLayout, hasRoomForOneFrame, PANES_BY_LINK_NAME } from './layout.ts';
+import { computeLayout, hasRoomForOneArrangement, PANES_BY_LINK_NAME } from './layout.ts';
 import { getProtocolPanes } from './protocol-panes.ts';
 import { listStageNeeds, type StageNeeds } from './stage.ts';
 import { readViewport } from './viewport.ts';
@@ -47,8 +47,8 @@ function getPrimaryPane(state: AppState): PaneId {
 const MAX_ENTRIES_BESIDE_CLUSTER = 4;
 
 function getStageNeeds(survey: SceneSurvey, state: AppState): StageNeeds {
-  const isOneFrame = hasRoomForOneFrame(state, state.viewport);
-  const tallyColumns = narrator.peek()?.countSceneTallyColumns(survey, state, isOneFrame) ?? 0;
+  const hasOneArrangement = hasRoomForOneArrangement(state, state.viewport);
+  const tallyColumns = narrator.peek()?.countSceneTallyColumns(survey, state, hasOneArrangement) ?? 0;
   return listStageNeeds(survey, state.scenario.view, tallyColumns);
 }
 

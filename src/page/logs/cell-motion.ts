@@ -34,7 +34,7 @@ function listCellChanges(before: LogsDrawing, after: LogsDrawing): CellChange[] 
 
 /** An appended entry grows in its cell, and an erased one falls out. Going backwards, they shrink and rise again. */
 export function easeCells(
-  frame: Element,
+  container: Element,
   before: LogsDrawing,
   after: LogsDrawing,
   isForward: boolean,
@@ -45,7 +45,7 @@ export function easeCells(
 
   for (const { kind, row, cell } of changes) {
     const findInCell = (selector: string): Element[] => [
-      ...frame.querySelectorAll(`[data-cell="${row} ${cell.index}"] ${selector}`),
+      ...container.querySelectorAll(`[data-cell="${row} ${cell.index}"] ${selector}`),
     ];
 
     if (kind === 'committed') {
@@ -58,7 +58,7 @@ export function easeCells(
       const box = getLogCellBox(after.grid, row, cell.index);
       const copy = createSvgElement('g', { class: 'leaving-entry', 'aria-hidden': true });
       patchMarksIntoElement(copy, [groupAt(box, drawLogCell({ ...cell, ...box, replacedTerm: undefined }))]);
-      frame.querySelector('[data-leaving]')?.append(copy);
+      container.querySelector('[data-leaving]')?.append(copy);
 
       const keyframes = { transform: ['none', isForward ? FALLEN : SHRUNK], opacity: [1, 0] };
       easer.play([copy], keyframes, isForward ? 'move' : 'fade', { ease: 'easeIn', onEnd: () => copy.remove() });

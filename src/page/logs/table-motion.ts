@@ -41,7 +41,7 @@ function easeTallyMarkers(before: RenderedTable, after: RenderedTable, easer: Ea
   }
 }
 
-/** Returns a ref for the table's frame, and eases what has changed in it since the last render. */
+/** Returns a ref for the table's container, and eases what has changed in it since the last render. */
 export function useTableMotion(moment: TableMoment): RefObject<HTMLDivElement | null> {
   const ref = useRef<HTMLDivElement>(null);
   const rendered = useRef<RenderedTable>(null);
@@ -51,12 +51,18 @@ export function useTableMotion(moment: TableMoment): RefObject<HTMLDivElement | 
   const changes = useEaser();
 
   useLayoutEffect(() => {
-    const frame = ref.current;
-    if (frame === null) return;
+    const container = ref.current;
+    if (container === null) return;
 
     const before = rendered.current;
     const { source, scriptDraft } = appStore.getState();
-    const after = { ...moment, source, scriptDraft, discLines, markers: [...frame.querySelectorAll('.tally-marker')] };
+    const after = {
+      ...moment,
+      source,
+      scriptDraft,
+      discLines,
+      markers: [...container.querySelectorAll('.tally-marker')],
+    };
     rendered.current = after;
     if (before === null) return;
 
@@ -70,13 +76,13 @@ export function useTableMotion(moment: TableMoment): RefObject<HTMLDivElement | 
 
     const isCut = !shouldEase() || isTyped || !isContinuous(before, after) || isScrollingFast;
     if (isCut) moves.finish();
-    else glideTable(frame, before, after, moves);
+    else glideTable(container, before, after, moves);
 
     // That a cell or a marker is changing could give away the answer.
     if (isCut || after.hidden.outcomes) {
       changes.finish();
     } else if (after.step !== before.step) {
-      easeCells(frame, before.picture, after.picture, after.step > before.step, changes);
+      easeCells(container, before.picture, after.picture, after.step > before.step, changes);
       easeTallyMarkers(before, after, changes);
     }
   });

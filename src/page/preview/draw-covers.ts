@@ -12,7 +12,7 @@ import { getTexts, type Language, listLanguages, loadTexts } from '#texts/index.
 import { Timeline } from '#timeline/timeline.ts';
 import { getPreferredSize, type PictureSplit } from '../layout/picture-split.ts';
 import { arrangeStage, listStageNeeds, type Stage } from '../layout/stage.ts';
-import { countFrameTallyColumns } from '../scene/frame-tallies.ts';
+import { countArrangementTallyColumns } from '../scene/arrangement-tallies.ts';
 import { surveyScene } from '../scene/survey-scene.ts';
 import type { ScreenSize } from '../store/view/view-types.ts';
 import { drawPreviewRing, drawPreviewTable } from './drawings.ts';
@@ -91,13 +91,13 @@ async function drawCover({ id, title, goal }: ListedScene, language: Language): 
   const input = createFigureInput(scenario, timeline, { step: 0, atUs: 0 }, 0, texts);
   const rows = listLogRows(timeline.worldAt(0)).length;
   const hasQuestions = stops.some(({ question }) => question !== undefined);
-  const getStage = (isOneFrame: boolean): Stage => {
-    const tallyColumns = countFrameTallyColumns(survey, scenario.view, { questionIndex: -1, isOneFrame });
+  const getStage = (hasOneArrangement: boolean): Stage => {
+    const tallyColumns = countArrangementTallyColumns(survey, scenario.view, { questionIndex: -1, hasOneArrangement });
     return arrangeStage(listStageNeeds(survey, scenario.view, tallyColumns), ['cluster', 'logs'], 'laptop', null);
   };
   const stage = getStage(false);
-  const framed = { stage: getStage(true), column: 'reading' } as const;
-  const getSize = (pane: 'cluster' | 'logs'): Size => getPreferredSize(pane, rows, framed);
+  const besideWords = { stage: getStage(true), column: 'reading' } as const;
+  const getSize = (pane: 'cluster' | 'logs'): Size => getPreferredSize(pane, rows, besideWords);
 
   const rings = RING_REGIONS.map((region) => ({ ...region, svg: drawPreviewRing(input, region, idleClients) }));
   const drawTable = ({ screen, space, split }: CoverScreen): CoverDrawing => {

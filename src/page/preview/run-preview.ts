@@ -11,8 +11,8 @@ import { getTexts, loadTexts, matchLanguageTag } from '#texts/index.ts';
 import { isSmallScreen, readViewport } from '../layout/viewport.ts';
 import { persistedPanes } from '../store/view/pane-choice.ts';
 import { drawPreviewRing, drawPreviewTable } from './drawings.ts';
-import { type PreviewNotes, showPreview } from './frame.ts';
 import { findLinkedMoment } from './linked-moment.ts';
+import { type PreviewNotes, showPreview } from './show-preview.ts';
 
 function findMomentTitle({ details }: PageLink): string | undefined {
   return details === 'damaged' ? undefined : details?.title;

@@ -1,6 +1,6 @@
 // An entry of the build. It shows the opening moment of a scene, which the build has drawn (draw-covers.ts).
 import type { Size } from '#picture/layout/point.ts';
-import { type PreviewContent, showPreview } from './frame.ts';
+import { type PreviewContent, showPreview } from './show-preview.ts';
 
 /** SVG text, drawn for a region of this size. It is scaled to the one that it gets. */
 export interface CoverDrawing extends Size {

@@ -16,8 +16,8 @@ import { getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
 import { getCurrentNamer } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
+import { countArrangementTallyColumns } from './arrangement-tallies.ts';
 import { getHiddenValues } from './focus.ts';
-import { countFrameTallyColumns } from './frame-tallies.ts';
 import { getDisplayedQuestion } from './quiz.ts';
 import type { SceneSurvey } from './survey-scene.ts';
 
@@ -30,13 +30,13 @@ const MAX_UNHURRIED_SPEED = 1;
 const cacheColumns = createWeakCache<SceneSurvey, number>();
 
 /**
- * Returns the most columns of seats in the current frame. That lasts through the whole scene, or from the displayed
+ * Returns the most columns of seats in the current arrangement. That lasts through the whole scene, or from the displayed
  * question to its answer, or else covers the ordinary stops.
  */
-export function countSceneTallyColumns(survey: SceneSurvey, state: AppState, isOneFrame: boolean): number {
-  const questionIndex = isOneFrame ? -1 : (getDisplayedQuestion(state)?.stopIndex ?? -1);
-  return cacheColumns(survey, [questionIndex, isOneFrame], () =>
-    countFrameTallyColumns(survey, state.scenario.view, { questionIndex, isOneFrame }),
+export function countSceneTallyColumns(survey: SceneSurvey, state: AppState, hasOneArrangement: boolean): number {
+  const questionIndex = hasOneArrangement ? -1 : (getDisplayedQuestion(state)?.stopIndex ?? -1);
+  return cacheColumns(survey, [questionIndex, hasOneArrangement], () =>
+    countArrangementTallyColumns(survey, state.scenario.view, { questionIndex, hasOneArrangement }),
   );
 }
 

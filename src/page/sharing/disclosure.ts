@@ -57,7 +57,7 @@ const DISCLOSED_FIELDS = [
 ].filter((name): name is DisclosedField => !WITHHELD_FIELDS.some((withheld) => withheld === name));
 
 export async function disclose(state: AppState, purpose: LinkPurpose): Promise<Disclosed> {
-  // A presentation or a frame does not show the notes, so its user could not know that they are sent.
+  // A presentation or an embed does not show the notes, so its user could not know that they are sent.
   const hasNotes = permits(purpose, 'notes') && !isShownToOthers(state);
   const presentsCode = isPresentationMode(state) && getLayout(state).column === 'code';
   const hasEditor = state.scriptDraft !== null && !presentsCode;

@@ -42,7 +42,7 @@ export const writeHasNoStops: FieldWriter = ({ state, hasStops, scriptLine }, { 
 };
 
 export const writeLastStep: FieldWriter = ({ state, hasStops }, { mode }) => {
-  // A scene and a script have a length of their own, and a frame starts at its moment.
+  // A scene and a script have a length of their own, and an embed starts at its moment.
   if (mode === 'embed' || hasStops || getCurrentRun(state).kind === 'script') return {};
 
   const { steps: lastStep } = getCurrentBranch(state).timeline;

@@ -34,7 +34,7 @@ export const readColumns: FieldReader = (place, { screen }) => ({
 
 export const writeScriptLine: FieldWriter = ({ scriptLine }) => (scriptLine === null ? {} : { screen: { scriptLine } });
 
-/** The editor opens with the text that the run was made from. A frame has no editor. */
+/** The editor opens with the text that the run was made from. An embed has no editor. */
 export const readScriptLine: FieldReader = (place, { screen }) => {
   const { script } = place.scenario;
   if (screen?.scriptLine === undefined || script === undefined) return place;
@@ -74,7 +74,7 @@ function existsInRun(item: NonNullable<LinkScreen['selection' | 'whyNot']>, plac
   return item.step <= timeline.steps && item.i < timeline.eventsOf(item.step).length;
 }
 
-/** In a link, a pane is open if it is among the tabs. A frame names its panes in `view` instead. */
+/** In a link, a pane is open if it is among the tabs. An embed names its panes in `view` instead. */
 export const writePanes: FieldWriter = ({ state: { panes, tabs, linkOptions } }, { mode }) => {
   const isOpen = panes?.isDebuggerOpen === true;
   const hasPanes = mode !== 'embed' && linkOptions.mode !== 'embed' && (isOpen || tabs.length > 0);

@@ -27,7 +27,7 @@ export function registerServiceWorker(): void {
       .then(adopt)
       .catch(() => undefined);
   } catch {
-    // Service workers are unavailable over plain HTTP and in frames with an opaque origin.
+    // Service workers are unavailable over plain HTTP and in iframes with an opaque origin.
   }
 }
 

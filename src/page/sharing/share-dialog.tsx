@@ -253,7 +253,7 @@ export function ShareOption({ title, children }: { readonly title: string; reado
   );
 }
 
-/** Frames and QR codes need no link preview, so they keep the plain link. */
+/** Embeds and QR codes need no link preview, so they keep the plain link. */
 function getBestAddress(link: string): string {
   return getFeatures().reduce((best, { toShareUrl }) => toShareUrl?.(link) ?? best, link);
 }
@@ -426,29 +426,29 @@ function QrSection({ view, onProblem }: { readonly view: LinkViewOptions; readon
   );
 }
 
-const FRAME_THEMES = ['own', 'light', 'dark'] as const;
-type FrameTheme = (typeof FRAME_THEMES)[number];
+const EMBED_THEMES = ['own', 'light', 'dark'] as const;
+type EmbedTheme = (typeof EMBED_THEMES)[number];
 
 /** Shows the iframe code that embeds this moment in another page (docs/guides/embedding.md). */
 function EmbedSection({ onProblem }: { readonly onProblem: ProblemHandler }) {
   const { embed } = useTexts();
   const runTitle = useScenarioTitle();
   const title = useAppState((state) => (canWriteDraft(state) ? getTitleText(state).trim() : '')) || runTitle;
-  const [theme, setTheme] = useState<FrameTheme>('own');
+  const [theme, setTheme] = useState<EmbedTheme>('own');
   const { shareUrl } = useShareUrl({ mode: 'embed', ...(theme !== 'own' && { theme }) }, 'students', onProblem);
 
   return (
     <ShareOption title={embed.frame}>
-      <p className="window-note">{embed.aboutFrame}</p>
+      <p className="window-note">{embed.aboutIframe}</p>
       <SelectField
         label={embed.theme}
         value={theme}
-        options={FRAME_THEMES.map((name) => ({ value: name, label: embed.themes[name] }))}
-        onChange={(name) => setTheme(name as FrameTheme)}
+        options={EMBED_THEMES.map((name) => ({ value: name, label: embed.themes[name] }))}
+        onChange={(name) => setTheme(name as EmbedTheme)}
       />
       <CopyField
         label={embed.code}
-        text={shareUrl === null ? '' : buildIframeHtml(shareUrl.url, embed.frameTitle(title))}
+        text={shareUrl === null ? '' : buildIframeHtml(shareUrl.url, embed.iframeTitle(title))}
         rows={4}
         isReady={shareUrl !== null}
         button={embed.copyCode}

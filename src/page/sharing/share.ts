@@ -19,7 +19,7 @@ function getDefaultLinkView(state: AppState): LinkViewOptions {
 }
 
 interface LinkOptions {
-  /** By default, a frame or a presentation is for students, and any other link for a recipient. */
+  /** By default, an embed or a presentation is for students, and any other link for a recipient. */
   readonly purpose?: LinkPurpose;
   /** The notes and the title that the link is about to send, in place of the run's own. */
   readonly sent?: Pick<AppState, 'notes' | 'sharedMoment'> | undefined;
@@ -75,7 +75,7 @@ export async function buildShareUrl(
   return { ...toShareUrl(hash), script: content.state.scenario.script?.text };
 }
 
-/** A frame shows one scene, and a list with own scenes would carry all of them. Only an arranged list is needed either way. */
+/** An embed shows one scene, and a list with own scenes would carry all of them. Only an arranged list is needed either way. */
 export function sharesPlaylist(state: AppState, { mode }: LinkViewOptions = {}): boolean {
   return isArranged(getActivePlaylist(state)) || (mode !== 'embed' && !needsListLink(state.linkOptions.list ?? ''));
 }

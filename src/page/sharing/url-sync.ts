@@ -239,7 +239,7 @@ function abandonFailedLink(entry: CurrentEntry): void {
   retryFailedLoads();
 }
 
-/** Some frames refuse every write, so the retries are limited. */
+/** Some iframes refuse every write, so the retries are limited. */
 function needsRetry({ refusedWrites, opening }: CurrentEntry): boolean {
   return opening === null && refusedWrites > 0 && refusedWrites <= REFUSED_WRITE_RETRY.maxAttempts;
 }

@@ -126,7 +126,7 @@ async function buildSceneHash(
   const listed = isJson ? getPlaylistPosition({ linkOptions: link.view, source }) : null;
   // A variant that is not listed has the position of its scene, which a list link would open instead.
   if (listed !== null && (source.kind !== 'scene' || listed.item.variant === source.variant)) {
-    // A frame shows one item.
+    // An embed shows one item.
     const isAlone = link.view.mode === 'embed';
     const shown = isAlone ? { list: [listed.item], index: 0 } : listed;
     const hash = await encodeListLink({ ...shown, ...link }, deflateCompression);

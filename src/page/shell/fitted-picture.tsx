@@ -9,8 +9,8 @@ import { getSceneSurvey } from '../scene/survey.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
-import { countTableRows } from './framed-picture.tsx';
 import { PaneRegion, usePaneTitles } from './panels.tsx';
+import { countTableRows } from './picture-column.tsx';
 
 /** Whether the words are about the main drawing rather than the table. Without words about either, the ring gives way. */
 function isMainDrawingNeeded(state: AppState): boolean {
@@ -44,7 +44,7 @@ export function FittedPicture({ layout, table, premises }: Props) {
   const style = { '--share': `${100 * (share ?? 1)}%` } as CSSProperties;
 
   return (
-    <div ref={box} className="frame-picture fitted-picture" data-direction={direction} style={style}>
+    <div ref={box} className="picture-column fitted-picture" data-direction={direction} style={style}>
       {(hasBoth || showsMain) && <PaneRegion slot={layout.main} isMain />}
       {(hasBoth || !showsMain) && <PaneRegion slot={table} isMain note={!hasBoth && premises} />}
       {!hasBoth && (

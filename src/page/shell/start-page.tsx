@@ -8,7 +8,7 @@ import { rowStepping } from '../commands/arrow-keys.ts';
 import type { findKeyHandler } from '../commands/key-handlers.ts';
 import { installKeyboardShortcuts } from '../commands/keyboard-shortcuts.ts';
 import { sceneControls } from '../headline/use-scene-controls.ts';
-import { isInFrame } from '../hooks/host-page.ts';
+import { isInIframe } from '../hooks/host-page.ts';
 import { ignoreComposingKeys } from '../input/composition.ts';
 import { dismissPopovers } from '../input/light-dismiss.ts';
 import { measureViewport } from '../layout/use-layout.ts';
@@ -56,7 +56,7 @@ export interface RunningPage {
 export function startPage(options: PageOptions): RunningPage {
   const stop = beginPageLifetime();
 
-  document.documentElement.toggleAttribute('data-in-frame', isInFrame());
+  document.documentElement.toggleAttribute('data-in-iframe', isInIframe());
   onPageEnd(clearRootAttributes);
   startBusySignal();
   retryFailedStylesheets();
@@ -76,7 +76,7 @@ export function startPage(options: PageOptions): RunningPage {
 
 function clearRootAttributes(): void {
   const root = document.documentElement;
-  for (const name of ['in-frame', 'busy', 'awaited', 'theme', 'motion']) root.removeAttribute(`data-${name}`);
+  for (const name of ['in-iframe', 'busy', 'awaited', 'theme', 'motion']) root.removeAttribute(`data-${name}`);
   root.classList.remove('without-controls');
 }
 
@@ -106,8 +106,8 @@ async function openPage({ loadFeatures, container, followsAddress }: PageOptions
   }
 
   // Read from the URL, because a link that fails to open loses its view settings and the host page must still be told.
-  const isFrame = location.hash.includes('m=embed');
-  if (isFrame) parent.postMessage({ raftlight: 'loading' }, '*');
+  const isEmbed = location.hash.includes('m=embed');
+  if (isEmbed) parent.postMessage({ raftlight: 'loading' }, '*');
   const deferred = await startDeferredModules(loadFeatures);
   const commandsLoaded = loadKeyHandlers().then(provideKeyHandlers);
 
@@ -119,7 +119,7 @@ async function openPage({ loadFeatures, container, followsAddress }: PageOptions
     await linkOpened;
   }
 
-  if (isFrame || isEmbedded(appStore.getState())) {
+  if (isEmbed || isEmbedded(appStore.getState())) {
     const { listenToEmbeddingPage } = await loadWithRetry('rest', () => import('./embedding/embed-host.ts'));
     listenToEmbeddingPage();
   } else if (container !== null) void preloadAll().then(deferred.registerServiceWorker);
@@ -186,7 +186,7 @@ async function startDeferredModules(loadFeatures: PageOptions['loadFeatures']): 
   void loadStory();
 
   registerFeatures(features);
-  if (isInFrame()) deferred.submitFormsByScript();
+  if (isInIframe()) deferred.submitFormsByScript();
   deferred.listenToFileDrops();
   deferred.installConsoleApi();
   deferred.reportFailedLoads();

@@ -13,12 +13,12 @@ export function WorkspaceSwitch() {
   const { topbar, actionBar, menus } = useTexts();
   const features = useFeatures();
   const current = useAppState(getWorkspace);
-  const isFrame = useAppState(isEmbedded);
+  const isEmbed = useAppState(isEmbedded);
   const slideReason = useAppState(getOpenSlide) === null ? null : menus.why.slideIsOpen;
   const scriptReason = useAppState((state) => findScriptBlockedReason(state, menus.why));
 
   const hasDebugger = isPaneProvided('story', features);
-  if (isFrame && !hasDebugger) return null;
+  if (isEmbed && !hasDebugger) return null;
 
   const renderPosition = (workspace: Workspace, label: string, key?: string, reason: string | null = null) => {
     const refusal = reason === null ? null : actionBar.unavailable(reason);
@@ -43,8 +43,8 @@ export function WorkspaceSwitch() {
     <fieldset className="workspace-switch" aria-label={topbar.workspace}>
       {renderPosition('watch', topbar.watch)}
       {hasDebugger && renderPosition('debug', topbar.debug, 'P', slideReason)}
-      {!isFrame && isPaneProvided('script', features) && renderPosition('script', actionBar.script, 'J', scriptReason)}
-      {!isFrame && (
+      {!isEmbed && isPaneProvided('script', features) && renderPosition('script', actionBar.script, 'J', scriptReason)}
+      {!isEmbed && (
         <Button
           data-command="present"
           aria-haspopup="dialog"

@@ -169,7 +169,7 @@ const RULES: { readonly [Kind in RunKind]: RunRules } = {
   recording: { action: 'whatIf', arrows: 'rows', headline: 'event' },
 };
 
-/** Whether the run is shown to an audience, in a presentation or in a frame. Nothing may then change the author's work. */
+/** Whether the run is shown to an audience, in a presentation or in an embed. Nothing may then change the author's work. */
 export function isShownToOthers({ linkOptions }: Pick<AppState, 'linkOptions'>): boolean {
   return linkOptions.mode === 'presentation' || linkOptions.mode === 'speaker' || linkOptions.mode === 'embed';
 }

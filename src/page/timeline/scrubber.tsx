@@ -129,7 +129,7 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
   const texts = useTexts();
   const { transport } = texts;
   const name = useHostNamer();
-  const [frame, { width }] = useElementSize<HTMLDivElement>({ width: 600, height: HEIGHT });
+  const [trackRef, { width }] = useElementSize<HTMLDivElement>({ width: 600, height: HEIGHT });
   // During playback the terms re-render a few times per second; only the thumb moves on every frame.
   const { timeline, step } = useDisplayedStep();
   // The timeline grows in place, so subscribe to its revision.
@@ -202,7 +202,7 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
   );
 
   return (
-    <div ref={frame} className="track">
+    <div ref={trackRef} className="track">
       {slider}
       {hasStarted && pins.length > 0 && <Pins pins={pins} span={span} width={width} />}
     </div>

@@ -113,7 +113,7 @@ function addChange(
   return addSubjectLabel(annotations, server, forms, meaning, context.layout);
 }
 
-/** An action has the frame that it has in the story. */
+/** An action has the outline that it has in the story. */
 function buildActionVariants(label: string, { noteStyle }: AnnotationLayout): Annotation[] {
   const variants = buildTextAnnotationVariants(label, { ...noteStyle, hasHalo: false });
   return variants
@@ -121,8 +121,8 @@ function buildActionVariants(label: string, { noteStyle }: AnnotationLayout): An
     .map(({ width, height, marks }) => {
       const half = { width: width / 2 + ACTION_PADDING.width, height: height / 2 + ACTION_PADDING.height };
       const box = boxAround(ORIGIN, half);
-      const frame = { kind: 'rect', ...box, radius: 5, fill: 'paper', stroke: 'accent', thickness: 1.3 } as const;
-      return { ...box, marks: [frame, ...marks] };
+      const outline = { kind: 'rect', ...box, radius: 5, fill: 'paper', stroke: 'accent', thickness: 1.3 } as const;
+      return { ...box, marks: [outline, ...marks] };
     });
 }
 

@@ -50,7 +50,7 @@ const LANE_REACH = 13;
 const CELL = boxAround(ORIGIN, { width: 21, height: 11 });
 const LEFT = { x: -20, y: 0 };
 const RIGHT = { x: 20, y: 0 };
-const ACCENT_FRAME = { stroke: 'accent', thickness: 2.5 } as const;
+const ACCENT_OUTLINE = { stroke: 'accent', thickness: 2.5 } as const;
 
 function disc(style: ServerDiscStyle, term = TERM): FigureMark[] {
   return drawServerDisc({ disc: style, term, name: '', below: [] }, DISC_SCALE);
@@ -219,11 +219,11 @@ export const SAMPLES_BY_SECTION = {
   },
   subject: {
     subject: [circleMark(13, { fill: 'lit', stroke: 'accent' })],
-    selected: [circleMark(14, { fill: 'lit', ...ACCENT_FRAME })],
+    selected: [circleMark(14, { fill: 'lit', ...ACCENT_OUTLINE })],
     faded: [groupAt(ORIGIN, disc('follower'), { opacity: 0.4 })],
     remark: word('abc', NOTE_TEXT),
     arrived: line({ stroke: 'accent', thickness: 1.4 }, true),
-    compared: box(ACCENT_FRAME, '2 < 3'),
+    compared: box(ACCENT_OUTLINE, '2 < 3'),
     rejectedIndex: [drawCellSign('rejected', ORIGIN)],
     matchedIndex: [drawCellSign('matched', ORIGIN)],
     catchUp: word('3', NOTE_TEXT),
@@ -296,7 +296,7 @@ export const SAMPLES_BY_SECTION = {
     trueTime: line({ stroke: 'line', thickness: 5 }),
     processReason: word('5 > 4', NOTE_TEXT),
     lostState: [...word('abc', { isStrong: false }), ...line({ stroke: 'accent' })],
-    hop: [...line(ACCENT_FRAME, true), ...word('1', { ...NOTE_TEXT, hasHalo: true })],
+    hop: [...line(ACCENT_OUTLINE, true), ...word('1', { ...NOTE_TEXT, hasHalo: true })],
     storedKey: box({ stroke: 'text' }, '5'),
     keyRange: [strokedPathMark('M-16 6Q0 -10 16 6', { stroke: 'lit', thickness: 12 })],
     fileParts: [...box({ stroke: 'text' }), { kind: 'rect', ...CELL, width: CELL.width / 2, radius: 5, fill: 'text' }],
@@ -305,7 +305,7 @@ export const SAMPLES_BY_SECTION = {
     pendingPromise: marker('uncounted'),
     outbidMarker: marker('refused'),
     silentMarker: marker('open'),
-    reportedValue: [horizontalLine(-7, 7, 0, ACCENT_FRAME), ...marker('counted', -15), ...marker('counted', 15)],
+    reportedValue: [horizontalLine(-7, 7, 0, ACCENT_OUTLINE), ...marker('counted', -15), ...marker('counted', 15)],
   },
   timeline: {
     termBand: [

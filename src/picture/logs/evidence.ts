@@ -8,7 +8,7 @@ import { captionAt, verticalLine } from '../figure-input.ts';
 import { FontSize } from '../layout/font-size.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
-import { isInRanges, type OutlinedRange } from './cell-frames.ts';
+import { isInRanges, type OutlinedRange } from './cell-outlines.ts';
 import type { LogComparison } from './log-comparison.ts';
 import { getLogCellBox } from './log-grid.ts';
 import { CAPTION_INSET } from './table-note.ts';

@@ -4,7 +4,7 @@ import { type Box, ORIGIN } from '../layout/point.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { type FigureMark, groupAt } from '../marks/mark.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
-import { drawCellFrame, isInRanges } from './cell-frames.ts';
+import { drawCellOutline, isInRanges } from './cell-outlines.ts';
 import { drawStoredCounts, needsSecondLine } from './count-line.ts';
 import type { EntryLook } from './entry-cell.ts';
 import { type FooterLayout, layOutFooter } from './footer-layout.ts';
@@ -125,9 +125,9 @@ function drawComparison(
   const shown = [theirs, own].filter(({ index }) => isIndexShown(grid, index));
   if (shown.length === 0) return null;
 
-  const frames = shown
+  const outlines = shown
     .filter(({ address, index }) => !isInRanges(ranges, address, index))
-    .flatMap(({ address, index }) => drawCellFrame(table, address, index, { className: 'compared-cell' }));
+    .flatMap(({ address, index }) => drawCellOutline(table, address, index, { className: 'compared-cell' }));
   const placed = comparison.placeRelation(comparison, grid, drawnRows, table.focus?.entries ?? [], table);
   const relation = placed?.isBelowLogs === true && firstLine !== 'counts' ? null : placed;
   const boxInFirstLine = relation?.isBelowLogs === true ? relation.box : null;
@@ -136,11 +136,11 @@ function drawComparison(
     comparison.isHypothetical === true
       ? texts.logs.versus(name(theirs.address), name(own.address), label)
       : texts.logs.compares(name(own.address), label);
-  // The frames already say which servers are compared.
+  // The outlines already say which servers are compared.
   const shownCaption = estimateTextWidth(caption, FontSize.caption) + CAPTION_INSET <= grid.width ? caption : label;
   const lines = freeLines.filter((y) => boxInFirstLine === null || y > grid.bottom + COUNT_LINE_HEIGHT);
   const marks = [
-    alignWith('entries', [...frames, ...(relation?.marks ?? [])]),
+    alignWith('entries', [...outlines, ...(relation?.marks ?? [])]),
     ...drawCaption(shownCaption, lines, grid),
   ];
   const mark = groupAt(ORIGIN, marks, {

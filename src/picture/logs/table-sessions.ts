@@ -148,14 +148,14 @@ function drawSessionItems(items: readonly SessionItem[], { x, y, width, height }
   });
 }
 
-/** Where sessions are the subject, the server that has used them has an accented frame. */
+/** Where sessions are the subject, the server that has used them has an accented outline. */
 export function drawSessionColumn(grid: LogGrid, rows: readonly LogRowData[], view: SessionView): TableNote {
   const { name, texts, hidden, sessionUser } = view;
   const column = grid.sideColumns.find(({ id }) => id === 'sessions');
   if (column === undefined) return { marks: [] };
 
-  const frameSize = { width: column.width - MARGIN, height: grid.rowHeight - 3 };
-  const textSize = { ...frameSize, width: frameSize.width - INSET };
+  const outlineSize = { width: column.width - MARGIN, height: grid.rowHeight - 3 };
+  const textSize = { ...outlineSize, width: outlineSize.width - INSET };
   const lists = rows.map((rowData) => listSessionItems(rowData, view));
   const size = chooseSessionFont(lists, textSize);
 
@@ -165,16 +165,16 @@ export function drawSessionColumn(grid: LogGrid, rows: readonly LogRowData[], vi
     const items = at(lists, row);
     if (items.length === 0) return [];
 
-    const corner = { x: column.x + MARGIN - 1, y: middle - frameSize.height / 2 };
+    const corner = { x: column.x + MARGIN - 1, y: middle - outlineSize.height / 2 };
     const isSubject = address === sessionUser;
     const style = { fill: 'lit', stroke: 'accent', thickness: 2 } as const;
-    const frame: FigureMark = { kind: 'rect', ...corner, ...frameSize, radius: 4, ...(isSubject && style) };
+    const outline: FigureMark = { kind: 'rect', ...corner, ...outlineSize, radius: 4, ...(isSubject && style) };
     const words = drawSessionItems(items, { x: corner.x + INSET - 1, y: corner.y, ...textSize }, size);
 
     const spoken = items.map(({ forms: [form = ''], isExpired }) => (isExpired ? texts.memory.expired(form) : form));
     const label = texts.memory.sessionsOf(name(address), spoken.join('; '));
     const meaning: Meaning = { kind: 'sessions', also: isSubject ? 'usedSessions' : undefined, server: address };
-    return withMeaning(meaning, [describeMarks([frame, ...words], 'column-sessions', label)]);
+    return withMeaning(meaning, [describeMarks([outline, ...words], 'column-sessions', label)]);
   });
   return { marks };
 }
@@ -218,9 +218,9 @@ function drawSkipSign(
     return { ...drawCellSign('skipped', corner), scale };
   }
 
-  const frame: FigureMark = { kind: 'rect', ...tag, radius: tag.height / 2, fill: 'accent-text' };
+  const outline: FigureMark = { kind: 'rect', ...tag, radius: tag.height / 2, fill: 'accent-text' };
   const label = labelAt(middle, word, FontSize.caption, { ink: 'paper', isStrong: false });
-  return groupAt(ORIGIN, [frame, label], { className: 'sign-skipped' });
+  return groupAt(ORIGIN, [outline, label], { className: 'sign-skipped' });
 }
 
 /** Signs each entry that its server has skipped. Until a later entry is applied, it is connected to its original. */

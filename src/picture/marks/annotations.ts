@@ -195,7 +195,7 @@ export class AnnotationLayout {
     return this.glyphs.some((glyph) => boxesOverlap(glyph, box));
   }
 
-  /** Returns the gap between a box and a client's frame, or a server's circle of this radius. */
+  /** Returns the gap between a box and a client's outline, or a server's circle of this radius. */
   private measureGapToHost(address: Address, box: Box, radius: number): number {
     const { layout } = this;
     const centre = getHostPosition(layout, address);
@@ -480,8 +480,8 @@ const BADGE_STYLES = {
 export function drawConfigurationBadge(lines: readonly string[], look: keyof typeof BADGE_STYLES): Annotation {
   const text = buildTextLines(lines, { ...STRONG_TEXT, size: FontSize.caption, hasHalo: false });
   const box = boxAround(ORIGIN, { width: text.width / 2 + 6, height: text.height / 2 + 2 });
-  const frame = { kind: 'rect', ...box, radius: 9, ...BADGE_STYLES[look], className: 'configuration' } as const;
-  return { ...box, marks: [frame, ...text.marks] };
+  const outline = { kind: 'rect', ...box, radius: 9, ...BADGE_STYLES[look], className: 'configuration' } as const;
+  return { ...box, marks: [outline, ...text.marks] };
 }
 
 /** Adds an hourglass with the target of a leadership transfer. */

@@ -39,7 +39,7 @@ export function isClearOfLanes({ middle, tag }: TagOption, lanes: readonly Messa
   return !lanes.some((lane) => doesLaneCross(lane, box));
 }
 
-/** The one style of a note, which says what has decided a moment. It has no frame or fill, since entries have those. */
+/** The one style of a note, which says what has decided a moment. It has no outline or fill, since entries have those. */
 export const NOTE_TEXT = { ink: 'accent-text', isStrong: true } as const;
 
 /** Hides the lines that pass behind a tag or a note. */
@@ -73,7 +73,7 @@ export function listServerTagPositions(
   };
 }
 
-/** A status has a frame, and so needs more padding than a note. */
+/** A status has an outline, and so needs more padding than a note. */
 export function toStatusTag({ width, height, marks }: Annotation): Annotation {
   return toTag({ width: width + 2 * STATUS_PADDING.x, height: height + 2 * STATUS_PADDING.y, marks }, 'line');
 }

@@ -17,7 +17,7 @@ import { listPastEvents, listProcessEvents, type ProcessEvent } from './recent-e
 export interface DiagramMoment
   extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'texts' | 'stamps' | 'hidden'>,
     Pick<SpaceTimeDrawing, 'slants' | 'stations'> {
-  readonly frame: SpaceTimeGeometry;
+  readonly geometry: SpaceTimeGeometry;
 }
 
 type PlacedEvent = ProcessEvent & DiagramEventDot;
@@ -61,7 +61,7 @@ function getScale({ left, right }: SpaceTimeGeometry): number {
 
 /** Once every process has recorded its balance, adds up the records and stresses the payments that cross them. */
 function drawSnapshot(events: readonly TraceEvent[], moment: DiagramMoment): DiagramAccents | undefined {
-  const { timeline, step, frame, slants, texts } = moment;
+  const { timeline, step, geometry, slants, texts } = moment;
   const accounts = timeline
     .worldAt(step)
     .hosts.flatMap(({ state }) => (state.kind === 'process' ? [state.values] : []));
@@ -89,8 +89,8 @@ function drawSnapshot(events: readonly TraceEvent[], moment: DiagramMoment): Dia
   const tag = buildReasonTag(
     total < initial ? fillTemplate(reasons.unrecorded, { equation, amount: initial - total }) : equation,
   );
-  const scale = getScale(frame);
-  const middle = { x: (frame.left + frame.right) / 2, y: (tag.height * scale) / 2 + 2 };
+  const scale = getScale(geometry);
+  const middle = { x: (geometry.left + geometry.right) / 2, y: (tag.height * scale) / 2 + 2 };
 
   const records = [...latest.values()].flatMap((record) => placeEvent(record, moment) ?? []);
   return {
@@ -114,7 +114,7 @@ function drawAmount({ passage, start, end }: MessageLine, scale: number): Figure
 
 /** Compares the current event with the latest one of another process. */
 function drawComparison(events: readonly TraceEvent[], moment: DiagramMoment): DiagramAccents | undefined {
-  const { timeline, step, stamps, frame, texts } = moment;
+  const { timeline, step, stamps, geometry, texts } = moment;
   const named = listProcessEvents(events, 'event');
   const current = placeEvent(
     named.find((event) => event.step === step),
@@ -149,12 +149,12 @@ function drawComparison(events: readonly TraceEvent[], moment: DiagramMoment): D
 
   // The card covers only the future, and is left out where that has no space.
   const x = current.x + CARD.gap;
-  const maxScale = Math.min(getScale(frame), (frame.right - x) / CARD.width);
+  const maxScale = Math.min(getScale(geometry), (geometry.right - x) / CARD.width);
   if (maxScale < 1) return { lines, tags };
 
   const card = drawCard(other, current, verdict, moment);
-  const scale = clamp((frame.bottom - frame.top) / card.height, MIN_CARD_SCALE, maxScale);
-  tags.push(groupAt({ x, y: frame.top }, card.marks, { scale, className: 'reason' }));
+  const scale = clamp((geometry.bottom - geometry.top) / card.height, MIN_CARD_SCALE, maxScale);
+  tags.push(groupAt({ x, y: geometry.top }, card.marks, { scale, className: 'reason' }));
   return { lines, tags };
 }
 
@@ -170,12 +170,12 @@ function drawCard(
   verdict: readonly string[],
   moment: DiagramMoment,
 ): { readonly marks: readonly FigureMark[]; readonly height: number } {
-  const { timeline, stamps, frame, name } = moment;
+  const { timeline, stamps, geometry, name } = moment;
   const [a, b] = [first, second].map(({ step }) => getLogicalClocks(timeline).getTimestamp(step));
   const rows =
     stamps === 'lamport'
       ? [{ label: '', left: a?.lamport ?? 0, right: b?.lamport ?? 0 }]
-      : frame.addresses.map((address) => ({
+      : geometry.addresses.map((address) => ({
           label: name(address),
           left: a?.vector.get(address) ?? 0,
           right: b?.vector.get(address) ?? 0,

@@ -92,9 +92,9 @@ export interface DiagramAccents {
   readonly tags: readonly FigureMark[];
 }
 
-/** Cached per frame and message, because during playback the frame and most messages stay the same. */
-const getMessageLineCache = weakMemoize((frame: SpaceTimeGeometry) =>
-  weakMemoize((passage: MessageTransit) => toMessageLine(frame, passage)),
+/** Cached per geometry and message, because during playback the geometry and most messages stay the same. */
+const getMessageLineCache = weakMemoize((geometry: SpaceTimeGeometry) =>
+  weakMemoize((passage: MessageTransit) => toMessageLine(geometry, passage)),
 );
 
 /**
@@ -102,37 +102,40 @@ const getMessageLineCache = weakMemoize((frame: SpaceTimeGeometry) =>
  */
 export function drawSpaceTimeDiagram(
   source: DiagramSource,
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   stretch: VisibleStepRange,
   labelsRequests = false,
 ): SpaceTimeDrawing {
   const { timeline, step, atUs, name, stamps, texts } = source;
-  const until = Math.min(frame.right, timeToX(frame, atUs));
-  const stations = name.isSmallProtocol === true || stamps !== 'none' ? layOutEventDots(frame, source, stretch) : [];
+  const until = Math.min(geometry.right, timeToX(geometry, atUs));
+  const stations = name.isSmallProtocol === true || stamps !== 'none' ? layOutEventDots(geometry, source, stretch) : [];
 
   const laneChanges = timeline.laneChanges.filter((change) => change.step <= step);
   const cutChanges = timeline.cutChanges.filter((change) => change.step <= step);
-  const bars = drawTimeBars(source, frame, stretch);
-  const requests = stretch.passages === null ? [] : placeRequests(timeline, step, frame);
+  const bars = drawTimeBars(source, geometry, stretch);
+  const requests = stretch.passages === null ? [] : placeRequests(timeline, step, geometry);
   const busyClients = requests.map(({ client }) => client);
   const history = { laneChanges, cutChanges, endUs: atUs, barHeight: bars?.height, busyClients };
-  const [lanes, signs] = drawLanes(frame, history, texts.spacetime);
+  const [lanes, signs] = drawLanes(geometry, history, texts.spacetime);
   const toLine = (passage: MessageTransit): MessageLine => {
     const requestY = findRequestY(requests, passage.envelope);
-    return requestY === undefined ? getMessageLineCache(frame)(passage) : toMessageLine(frame, passage, requestY);
+    return requestY === undefined ? getMessageLineCache(geometry)(passage) : toMessageLine(geometry, passage, requestY);
   };
   const slants = (stretch.passages ?? [])
     .map(toLine)
-    .flatMap((slant) => clipMessageLine(truncateLineAtCut(slant, frame, history), frame.left, until) ?? []);
+    .flatMap((slant) => clipMessageLine(truncateLineAtCut(slant, geometry, history), geometry.left, until) ?? []);
 
   const layer = (className: string, inside: readonly FigureMark[]): FigureMark =>
     groupAt(ORIGIN, inside, { className });
   const marks = [
-    layer('st-axis', withMeaning('decoration', axisMarks(frame, texts))),
+    layer('st-axis', withMeaning('decoration', axisMarks(geometry, texts))),
     ...(bars?.backdrop ?? []),
     layer('st-lanes', lanes),
-    layer('st-slants', stretch.passages === null ? drawDensityBars(frame, source) : drawMessageLines(slants, source)),
-    layer('st-commits', withMeaning({ kind: 'commitDot' }, commitMarks(frame, stretch, source))),
+    layer(
+      'st-slants',
+      stretch.passages === null ? drawDensityBars(geometry, source) : drawMessageLines(slants, source),
+    ),
+    layer('st-commits', withMeaning({ kind: 'commitDot' }, commitMarks(geometry, stretch, source))),
   ];
   if (bars !== null) marks.push(layer('st-bars', bars.bars));
 
@@ -141,7 +144,7 @@ export function drawSpaceTimeDiagram(
   const words = [
     ...signs,
     ...(bars?.labels ?? []),
-    ...drawMessageLabels(frame, followed, stations, bars?.labelBoxes ?? [], getLabel),
+    ...drawMessageLabels(geometry, followed, stations, bars?.labelBoxes ?? [], getLabel),
   ];
   const labels = [
     layer('st-words', withMeaning({ kind: 'messageLine' }, words)),
@@ -174,9 +177,9 @@ export function computeLaneStartX(names: readonly string[]): number {
   return Math.ceil(Math.max(...names.map((name) => estimateMaxTextWidth(name, FontSize.name)))) + 22;
 }
 
-export function drawLaneLabel(frame: SpaceTimeGeometry, address: number, name: string): FigureMark {
-  const size = frame.laneGap < TIGHT_LANE_GAP ? FontSize.caption : FontSize.name;
-  return captionAt(frame.left - LANE_LABEL_GAP, getLaneY(frame, address), name, {
+export function drawLaneLabel(geometry: SpaceTimeGeometry, address: number, name: string): FigureMark {
+  const size = geometry.laneGap < TIGHT_LANE_GAP ? FontSize.caption : FontSize.name;
+  return captionAt(geometry.left - LANE_LABEL_GAP, getLaneY(geometry, address), name, {
     size,
     meaning: { kind: 'lane', server: address },
     anchor: 'end',
@@ -205,7 +208,7 @@ function findFigureEndUs(subject: FigureInput): number {
 /** Builds a standalone space-time figure of the time range that leads up to a moment. */
 export function buildSpaceTimeFigure(
   subject: FigureInput,
-  drawAccents?: (frame: SpaceTimeGeometry, picture: SpaceTimeDrawing) => DiagramAccents,
+  drawAccents?: (geometry: SpaceTimeGeometry, picture: SpaceTimeDrawing) => DiagramAccents,
 ): Figure {
   const { timeline, step, atUs, fromUs, name, texts, room = DEFAULT_WIDTH } = subject;
   const addresses = listLaneAddresses(subject);
@@ -217,7 +220,7 @@ export function buildSpaceTimeFigure(
   const tracks = addresses.map((address) => countWantedTracks(timeline.spec, address));
   const height = tracks.reduce((sum, count) => sum + LANE_HEIGHT + Math.max(0, count - 1) * TRACK_HEIGHT, 60);
   const size = { width: left + room, height };
-  const frame = { ...createSpaceTimeGeometry(size, addresses, window, 0, undefined, tracks), left, scale };
+  const geometry = { ...createSpaceTimeGeometry(size, addresses, window, 0, undefined, tracks), left, scale };
 
   const fromStep = timeline.index.stepAt(fromUs);
   const passages = step - fromStep > MAX_DRAWN_EVENTS ? null : listMessageTransits(timeline, fromStep, step);
@@ -228,40 +231,40 @@ export function buildSpaceTimeFigure(
     estimateMaxTextWidth(caption, FontSize.caption) <= room ? caption : caption.split(/(?<=[.;:，：。]) */),
   );
 
-  const picture = drawSpaceTimeDiagram(subject, frame, { fromStep, toStep: step, passages });
-  const accents = drawAccents?.(frame, picture);
+  const picture = drawSpaceTimeDiagram(subject, geometry, { fromStep, toStep: step, passages });
+  const accents = drawAccents?.(geometry, picture);
   const marks = [
     ...picture.marks,
     ...(accents?.lines ?? []),
     ...picture.labels,
-    ...drawRequestLanes(subject, frame, picture.requests).map(flattenRequest),
+    ...drawRequestLanes(subject, geometry, picture.requests).map(flattenRequest),
     ...(accents?.tags ?? []),
-    ...addresses.map((address) => drawLaneLabel(frame, address, name(address))),
+    ...addresses.map((address) => drawLaneLabel(geometry, address, name(address))),
     ...captions.map((caption, position) =>
-      captionAt(left, frame.bottom + NOTES_OFFSET + position * NOTE_LINE_HEIGHT, caption, { meaning: 'decoration' }),
+      captionAt(left, geometry.bottom + NOTES_OFFSET + position * NOTE_LINE_HEIGHT, caption, { meaning: 'decoration' }),
     ),
   ];
   const times = texts.spacetime.now(`${formatFixedMs(fromUs)}–${formatFixedMs(atUs)}`);
   const title = texts.shell.spaceTime + (name.script === undefined ? texts.common.signs.part + times : '');
-  return { title, width: frame.right + 8, height: frame.bottom + 30 + captions.length * 18, marks };
+  return { title, width: geometry.right + 8, height: geometry.bottom + 30 + captions.length * 18, marks };
 }
 
 /** Width of a density bar, in px. */
 const BAR_WIDTH = 3;
 
 /** Draws a histogram of events above each lane, for ranges too dense to show individual events. */
-function drawDensityBars(frame: SpaceTimeGeometry, { timeline, atUs }: DiagramSource): FigureMark[] {
+function drawDensityBars(geometry: SpaceTimeGeometry, { timeline, atUs }: DiagramSource): FigureMark[] {
   const times = getHostEventTimes(timeline);
-  const { addresses, left, right, window, scale } = frame;
+  const { addresses, left, right, window, scale } = geometry;
   const bucketCount = Math.max(1, Math.floor((right - left) / BAR_WIDTH));
   const passed = Math.floor(((scale.toAxis(atUs) - window.fromUs) / window.spanUs) * bucketCount);
-  const edgesUs = Array.from({ length: bucketCount + 1 }, (_, edge) => getTimeAtFraction(frame, edge / bucketCount));
+  const edgesUs = Array.from({ length: bucketCount + 1 }, (_, edge) => getTimeAtFraction(geometry, edge / bucketCount));
   const counts = addresses.map((address) =>
     times.countPerBucket(address, edgesUs).map((count, bucket) => (bucket < passed ? count : 0)),
   );
   const maxCount = Math.max(1, ...counts.map((lane) => Math.max(...lane)));
   const d = addresses
-    .map((address, lane) => buildDensityBarsPath(frame, address, counts[lane] ?? [], maxCount))
+    .map((address, lane) => buildDensityBarsPath(geometry, address, counts[lane] ?? [], maxCount))
     .join('');
   return [{ kind: 'path', d, stroke: 'text-3', thickness: 2, meaning: { kind: 'density' } }];
 }
@@ -274,18 +277,18 @@ interface Tick {
 /** Lines that begin closer together than this many px share a tick. */
 const MIN_LINE_TICK_GAP = 36;
 
-function listTicks(frame: SpaceTimeGeometry, texts: FigureInput['texts']): Tick[] {
-  const { lineStarts } = frame.scale;
+function listTicks(geometry: SpaceTimeGeometry, texts: FigureInput['texts']): Tick[] {
+  const { lineStarts } = geometry.scale;
   if (lineStarts === undefined)
-    return getTimeAxisTicks(frame).map((us, index) => ({
-      x: timeToX(frame, us),
+    return getTimeAxisTicks(geometry).map((us, index) => ({
+      x: timeToX(geometry, us),
       label: texts.spacetime.tick(formatMs(us), index === 0),
     }));
 
   const groups: { x: number; first: number; last: number }[] = [];
   for (const { line, atUs } of lineStarts) {
-    const x = timeToX(frame, atUs);
-    if (x < frame.left || x > frame.right) continue;
+    const x = timeToX(geometry, atUs);
+    if (x < geometry.left || x > geometry.right) continue;
 
     const previous = groups.at(-1);
     if (previous !== undefined && x - previous.x < MIN_LINE_TICK_GAP) previous.last = line;
@@ -297,14 +300,14 @@ function listTicks(frame: SpaceTimeGeometry, texts: FigureInput['texts']): Tick[
   });
 }
 
-function axisMarks(frame: SpaceTimeGeometry, texts: FigureInput['texts']): FigureMark[] {
-  return listTicks(frame, texts).flatMap(({ x, label }) => {
-    const middle = Math.min(x, frame.right - estimateMaxTextWidth(label, FontSize.caption) / 2);
-    const tickLabel = captionAt(middle, frame.bottom + TICK_LABEL_OFFSET, label, {
+function axisMarks(geometry: SpaceTimeGeometry, texts: FigureInput['texts']): FigureMark[] {
+  return listTicks(geometry, texts).flatMap(({ x, label }) => {
+    const middle = Math.min(x, geometry.right - estimateMaxTextWidth(label, FontSize.caption) / 2);
+    const tickLabel = captionAt(middle, geometry.bottom + TICK_LABEL_OFFSET, label, {
       anchor: 'middle',
       className: 'st-tick',
     });
-    return [verticalLine(x, frame.top, frame.bottom, { stroke: 'line' }), tickLabel];
+    return [verticalLine(x, geometry.top, geometry.bottom, { stroke: 'line' }), tickLabel];
   });
 }
 
@@ -393,13 +396,13 @@ function drawMessageLines(slants: readonly MessageLine[], source: DiagramSource)
  * Draws a dot for each commit, on the lane of the server that detected it. Uses one path, as there can be thousands.
  */
 function commitMarks(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   { fromStep, toStep }: VisibleStepRange,
   { timeline }: DiagramSource,
 ): FigureMark[] {
   const dots = timeline.commitments.between(fromStep, toStep).flatMap(({ step }) => {
     const server = timeline.index.server(step);
-    return server === null ? [] : { x: timeToX(frame, timeline.index.atUs(step)), y: getLaneY(frame, server) };
+    return server === null ? [] : { x: timeToX(geometry, timeline.index.atUs(step)), y: getLaneY(geometry, server) };
   });
   const path = { kind: 'path', d: buildDotsPath(dots), isRound: true, stroke: 'text', thickness: 7 } as const;
   return dots.length === 0 ? [] : [{ ...path, stroke: 'paper', thickness: 9 }, path];
@@ -430,15 +433,15 @@ function getLineLabel(message: WireMessage, source: DiagramSource, labelsRequest
 
 /** Labels messages without overlapping other labels. A round is labelled only once. */
 function drawMessageLabels(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   slants: readonly MessageLine[],
   stations: readonly DiagramEventDot[],
   barLabels: readonly Box[],
   getLabel: (message: WireMessage) => string | null,
 ): FigureMark[] {
   // Raft's lanes carry terms and roles, which a label must not cover.
-  const lanes = frame.addresses.map((address) =>
-    boxAround({ x: 0, y: getLaneY(frame, address) }, { width: frame.right, height: 2 }),
+  const lanes = geometry.addresses.map((address) =>
+    boxAround({ x: 0, y: getLaneY(geometry, address) }, { width: geometry.right, height: 2 }),
   );
   const taken = stations.length > 0 ? stations.map(getLabelBox) : lanes;
   taken.push(...barLabels);
@@ -455,7 +458,7 @@ function drawMessageLabels(
     // Half the label's size. The factor is above 0.5 because message names are in wide upper-case letters.
     const half = { width: estimateMaxTextWidth(label, FontSize.caption) * 0.7, height: 8 };
     const isFree = ({ x, y }: Point): boolean => {
-      const isInside = x - half.width > frame.left && x + half.width < frame.right;
+      const isInside = x - half.width > geometry.left && x + half.width < geometry.right;
       return isInside && !taken.some((other) => boxesOverlap(boxAround({ x, y }, half), other));
     };
     const onLine = LABEL_FRACTIONS.map((fraction) => interpolatePoint(start, end, fraction));

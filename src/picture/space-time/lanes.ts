@@ -55,28 +55,28 @@ type LaneTexts = Pick<Texts['spacetime'], 'cut' | 'down' | 'paused'>;
 
 /** Draws the lanes and the cuts between them. Their symbols are returned separately, to be drawn above the messages. */
 export function drawLanes(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   history: LaneHistory,
   text: LaneTexts,
 ): [lanes: FigureMark[], signs: FigureMark[]] {
-  const lanes: FigureMark[] = cutMarks(frame, history, text);
+  const lanes: FigureMark[] = cutMarks(geometry, history, text);
   const symbols: FigureMark[] = [];
-  const from = Math.max(frame.left, timeToX(frame, 0));
-  const to = Math.min(frame.right, timeToX(frame, history.endUs));
+  const from = Math.max(geometry.left, timeToX(geometry, 0));
+  const to = Math.min(geometry.right, timeToX(geometry, history.endUs));
   const crowded: FigureMark[] = [];
 
-  for (const address of frame.addresses) {
-    const y = getLaneY(frame, address);
-    const segments = getLaneSegments(frame, history.laneChanges, address, history.endUs);
+  for (const address of geometry.addresses) {
+    const y = getLaneY(geometry, address);
+    const segments = getLaneSegments(geometry, history.laneChanges, address, history.endUs);
     const bands = segments.filter(({ change }: { readonly change: DrawnLaneChange }) => change.isUnknown !== true);
     if (!isClient(address)) {
       const marks = bands.flatMap((band) =>
-        withMeaning(getLaneMeaning(band.change), bandMarks(band, y, frame.laneGap, text)),
+        withMeaning(getLaneMeaning(band.change), bandMarks(band, y, geometry.laneGap, text)),
       );
       if (bands.length > MAX_UNMERGED_BANDS) crowded.push(...marks);
       else lanes.push({ kind: 'group', x: 0, y: 0, marks });
       symbols.push(
-        ...drawLaneSymbols(address, bands, y, clamp(frame.laneGap / 2 - 1, MIN_SYMBOL_RADIUS, MAX_SYMBOL_RADIUS)),
+        ...drawLaneSymbols(address, bands, y, clamp(geometry.laneGap / 2 - 1, MIN_SYMBOL_RADIUS, MAX_SYMBOL_RADIUS)),
       );
     } else if (to > from && history.busyClients?.includes(address) !== true)
       lanes.push(
@@ -114,14 +114,14 @@ function mergeIntoPaths(marks: readonly FigureMark[]): FigureMark[] {
   return [...paths.values(), ...marks.filter(({ kind }) => kind === 'text')];
 }
 
-function getCutY(frame: SpaceTimeGeometry, one: number, other: number, barHeight: number): number {
-  return (getLaneY(frame, one) + getLaneY(frame, other) - barHeight) / 2;
+function getCutY(geometry: SpaceTimeGeometry, one: number, other: number, barHeight: number): number {
+  return (getLaneY(geometry, one) + getLaneY(geometry, other) - barHeight) / 2;
 }
 
 /** Truncates the line of a message that was lost to a cut. If the line crossed the cut, it would look delivered. */
 export function truncateLineAtCut(
   line: MessageLine,
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   { cutChanges, barHeight = 0 }: LaneHistory,
 ): MessageLine {
   const {
@@ -133,11 +133,11 @@ export function truncateLineAtCut(
   const cut = cutChanges.findLast(({ step }) => step <= endStep)?.cut;
   if (cut?.has(getServerPairKey(from, to)) !== true) return line;
 
-  const lanes = from < to ? frame.addresses : frame.addresses.toReversed();
+  const lanes = from < to ? geometry.addresses : geometry.addresses.toReversed();
   let previous = from;
   for (const next of lanes.slice(lanes.indexOf(from) + 1, lanes.indexOf(to) + 1)) {
     if (cut.has(getServerPairKey(previous, next)))
-      return { ...line, end: { x: line.end.x, y: roundToTenth(getCutY(frame, previous, next, barHeight)) } };
+      return { ...line, end: { x: line.end.x, y: roundToTenth(getCutY(geometry, previous, next, barHeight)) } };
     previous = next;
   }
   return line;
@@ -145,20 +145,20 @@ export function truncateLineAtCut(
 
 /** Draws a dotted line between adjacent lanes while the link between them is cut. */
 function cutMarks(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   { cutChanges, endUs, barHeight = 0 }: LaneHistory,
   text: LaneTexts,
 ): FigureMark[] {
-  const servers = frame.addresses.filter((address) => !isClient(address));
+  const servers = geometry.addresses.filter((address) => !isClient(address));
   return servers.slice(1).flatMap((server, index) => {
     const above = servers[index] ?? server;
-    const y = getCutY(frame, above, server, barHeight);
-    return getCutIntervals(frame, cutChanges, getServerPairKey(above, server), endUs).flatMap(({ from, to }) => {
-      const start = Math.max(frame.left, from);
+    const y = getCutY(geometry, above, server, barHeight);
+    return getCutIntervals(geometry, cutChanges, getServerPairKey(above, server), endUs).flatMap(({ from, to }) => {
+      const start = Math.max(geometry.left, from);
       if (to <= start) return [];
       const meaning: Meaning = { kind: 'cut', from: above, to: server };
       const line = horizontalLine(start, to, y, { thickness: 1.6, dash: [2, 4], className: 'st-cut', meaning });
-      return to - start < 60 || frame.laneGap - barHeight < 22
+      return to - start < 60 || geometry.laneGap - barHeight < 22
         ? line
         : [line, captionAt(start + CUT_LABEL_OFFSET, y, text.cut, { hasHalo: true, meaning })];
     });

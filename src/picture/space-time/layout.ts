@@ -94,8 +94,8 @@ export function timeToX({ window, scale, left, right }: SpaceTimeGeometry, atUs:
   return roundToTenth(left + ((scale.toAxis(atUs) - window.fromUs) / window.spanUs) * (right - left));
 }
 
-export function xToTime(frame: SpaceTimeGeometry, x: number): number {
-  return Math.max(0, Math.round(getTimeAtFraction(frame, (x - frame.left) / (frame.right - frame.left))));
+export function xToTime(geometry: SpaceTimeGeometry, x: number): number {
+  return Math.max(0, Math.round(getTimeAtFraction(geometry, (x - geometry.left) / (geometry.right - geometry.left))));
 }
 
 /** Returns the virtual time at a fraction of the window's width. */
@@ -110,10 +110,10 @@ export function getLaneY({ top, addresses, laneGap, extraTracks }: SpaceTimeGeom
 }
 
 /** Returns round tick times for the window, about one per 90 px. */
-export function getTimeAxisTicks(frame: SpaceTimeGeometry): readonly number[] {
-  const { fromUs, spanUs } = frame.window;
-  const scale = scaleLinear([fromUs, fromUs + spanUs], [frame.left, frame.right]);
-  return scale.ticks(Math.max(2, Math.floor((frame.right - frame.left) / 90))).filter((us) => us >= 0);
+export function getTimeAxisTicks(geometry: SpaceTimeGeometry): readonly number[] {
+  const { fromUs, spanUs } = geometry.window;
+  const scale = scaleLinear([fromUs, fromUs + spanUs], [geometry.left, geometry.right]);
+  return scale.ticks(Math.max(2, Math.floor((geometry.right - geometry.left) / 90))).filter((us) => us >= 0);
 }
 
 /** A part of a lane in which the server's state does not change. */
@@ -131,15 +131,15 @@ const MIN_SEGMENT_WIDTH = 3;
  * the last of those that start within the same few pixels.
  */
 export function getLaneSegments(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   changes: readonly LaneChange[],
   address: number,
   untilUs: number,
 ): readonly LaneSegment[] {
-  const { left, right } = frame;
+  const { left, right } = geometry;
   const own = changes.filter((change) => change.address === address);
   const getStartX = (change: LaneChange | undefined): number =>
-    clamp(timeToX(frame, change?.atUs ?? untilUs), left, right);
+    clamp(timeToX(geometry, change?.atUs ?? untilUs), left, right);
   const visible = own.filter((change, index) => getStartX(own[index + 1]) > getStartX(change));
 
   const getBucket = (change: LaneChange): number => Math.floor(getStartX(change) / MIN_SEGMENT_WIDTH);
@@ -160,13 +160,13 @@ export function getLaneSegments(
  * maxCount`.
  */
 export function buildDensityBarsPath(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   address: number,
   counts: readonly number[],
   maxCount: number,
 ): string {
-  const { left, right, laneGap } = frame;
-  const base = getLaneY(frame, address) - 6;
+  const { left, right, laneGap } = geometry;
+  const base = getLaneY(geometry, address) - 6;
   const maxHeight = Math.max(4, laneGap - 16);
   const barWidth = (right - left) / counts.length;
   const barPath = (count: number, bucket: number): string =>
@@ -201,12 +201,12 @@ const LOST_LINE_FRACTION = 0.72;
 const REQUEST_CLEARANCE = 5;
 
 /** `requestY` is the y of the request that a client's message belongs to, if that has a row. */
-export function toMessageLine(frame: SpaceTimeGeometry, passage: MessageTransit, requestY?: number): MessageLine {
+export function toMessageLine(geometry: SpaceTimeGeometry, passage: MessageTransit, requestY?: number): MessageLine {
   const { envelope, endAtUs, fate } = passage;
   const getY = (address: number): number =>
-    requestY !== undefined && isClient(address) ? requestY + REQUEST_CLEARANCE : getLaneY(frame, address);
-  const start = { x: timeToX(frame, envelope.sentAtUs), y: getY(envelope.from) };
-  const end = { x: timeToX(frame, endAtUs), y: getY(envelope.to) };
+    requestY !== undefined && isClient(address) ? requestY + REQUEST_CLEARANCE : getLaneY(geometry, address);
+  const start = { x: timeToX(geometry, envelope.sentAtUs), y: getY(envelope.from) };
+  const end = { x: timeToX(geometry, endAtUs), y: getY(envelope.to) };
   if (fate !== 'lost' && fate !== 'held') return { passage, start, end };
   const fraction = fate === 'lost' ? LOST_LINE_FRACTION : 0.3;
   return { passage, start, end: { x: end.x, y: roundToTenth(start.y + (end.y - start.y) * fraction) } };
@@ -266,16 +266,16 @@ export function findNearestMessageLine(
  * the cone.
  */
 export function buildCausalConePath(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   reach: ReadonlyMap<number, number>,
   side: 'past' | 'future',
 ): string {
-  const { addresses, laneGap, left, right } = frame;
+  const { addresses, laneGap, left, right } = geometry;
   const edge = side === 'past' ? left : right;
   const points = addresses.map((address) => {
     const atUs = reach.get(address);
-    const x = atUs === undefined ? edge : clamp(timeToX(frame, atUs), left, right);
-    return { x, y: getLaneY(frame, address) };
+    const x = atUs === undefined ? edge : clamp(timeToX(geometry, atUs), left, right);
+    return { x, y: getLaneY(geometry, address) };
   });
 
   const [first] = points;
@@ -343,7 +343,7 @@ interface Span {
 
 /** Returns the x ranges in which the link between a pair of servers was cut. */
 export function getCutIntervals(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   cutChanges: readonly CutChange[],
   pair: string,
   endUs: number,
@@ -351,8 +351,8 @@ export function getCutIntervals(
   const intervals: Span[] = [];
   cutChanges.forEach(({ atUs, cut }, index, changes) => {
     if (!cut.has(pair)) return;
-    const from = timeToX(frame, atUs);
-    const to = Math.min(frame.right, timeToX(frame, changes[index + 1]?.atUs ?? endUs));
+    const from = timeToX(geometry, atUs);
+    const to = Math.min(geometry.right, timeToX(geometry, changes[index + 1]?.atUs ?? endUs));
     const last = intervals[intervals.length - 1];
     if (last !== undefined && last.to >= from) intervals.splice(-1, 1, { from: last.from, to });
     else if (to > from) intervals.push({ from, to });

@@ -50,10 +50,10 @@ export function countWantedTracks({ actions }: ClusterSpec, client: Address): nu
 }
 
 /** Gives a track to each request in the window that one has room for. Those that have gone wrong choose first. */
-export function placeRequests(timeline: Timeline, lastStep: number, frame: SpaceTimeGeometry): PlacedRequest[] {
+export function placeRequests(timeline: Timeline, lastStep: number, geometry: SpaceTimeGeometry): PlacedRequest[] {
   const { index, violations, staleReads } = timeline;
   const world = timeline.worldAt(lastStep);
-  const [fromUs, untilUs] = [getTimeAtFraction(frame, 0), getTimeAtFraction(frame, 1)];
+  const [fromUs, untilUs] = [getTimeAtFraction(geometry, 0), getTimeAtFraction(geometry, 1)];
   const ended = listEndedCalls(world, (call) => call.finishedAtUs >= fromUs && call.startedAtUs <= untilUs);
   const calls = [...ended, ...listWaitingCalls(world).filter(({ sentStep }) => index.atUs(sentStep) <= untilUs)];
 
@@ -69,11 +69,11 @@ export function placeRequests(timeline: Timeline, lastStep: number, frame: Space
   for (const call of calls) {
     const { client, request, sentStep, operation, finished } = call;
     const chipWidth = measureChip({ label: formatRequestLabel(operation) });
-    const left = Math.max(frame.left, timeToX(frame, index.atUs(sentStep)) - CHIP_GAP - chipWidth);
-    const right = Math.max(left + chipWidth, timeToX(frame, index.atUs(finished?.finishedStep ?? lastStep)));
+    const left = Math.max(geometry.left, timeToX(geometry, index.atUs(sentStep)) - CHIP_GAP - chipWidth);
+    const right = Math.max(left + chipWidth, timeToX(geometry, index.atUs(finished?.finishedStep ?? lastStep)));
     const labelEnd = right + LABEL_ROOM[getUrgency(call) > 0 ? 'troubled' : 'ordinary'];
 
-    const tracks = listTrackYs(frame, client);
+    const tracks = listTrackYs(geometry, client);
     const listNeighbours = (y: number) => placed.filter((other) => other.y === y);
     const y =
       tracks.find((track) => listNeighbours(track).every((other) => other.labelEnd < left || labelEnd < other.left)) ??
@@ -87,11 +87,11 @@ export function placeRequests(timeline: Timeline, lastStep: number, frame: Space
 }
 
 /** From the lane's own upwards. */
-function listTrackYs(frame: SpaceTimeGeometry, client: Address): number[] {
-  const lane = frame.addresses.indexOf(client);
-  const extra = frame.extraTracks[lane] ?? 0;
+function listTrackYs(geometry: SpaceTimeGeometry, client: Address): number[] {
+  const lane = geometry.addresses.indexOf(client);
+  const extra = geometry.extraTracks[lane] ?? 0;
   const length = lane < 0 ? 0 : extra + 1;
-  return Array.from({ length }, (_, track) => getLaneY(frame, client) - track * TRACK_HEIGHT);
+  return Array.from({ length }, (_, track) => getLaneY(geometry, client) - track * TRACK_HEIGHT);
 }
 
 /** Returns the y at which a message leaves or reaches the row of its request, or undefined if it belongs to none. */
@@ -103,10 +103,10 @@ export function findRequestY(placed: readonly PlacedRequest[], envelope: Cluster
 /** Draws the placed requests as they are at `input.step`. Those that are sent later are left out. */
 export function drawRequestLanes(
   input: RequestInput,
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   placed: readonly PlacedRequest[],
 ): DrawnRequest[] {
-  const axis = { toX: (atUs: number) => timeToX(frame, atUs), left: frame.left, right: frame.right };
+  const axis = { toX: (atUs: number) => timeToX(geometry, atUs), left: geometry.left, right: geometry.right };
   const outcomes = findRequestOutcomes(
     input.timeline,
     placed.map(({ sentStep }) => sentStep),
@@ -122,8 +122,8 @@ export function drawRequestLanes(
 
     const { interval } = row;
     const chipEnd = left + measureChip(row);
-    const untilX = Math.min(frame.right, axis.toX(interval.untilUs));
-    const nextLeft = placed.find((other) => other.y === y && other.left > left)?.left ?? frame.right;
+    const untilX = Math.min(geometry.right, axis.toX(interval.untilUs));
+    const nextLeft = placed.find((other) => other.y === y && other.left > left)?.left ?? geometry.right;
     const erasedEnd = interval.erasedUs === null ? 0 : Math.max(untilX + 8, axis.toX(interval.erasedUs)) + 4;
     const endX = Math.min(nextLeft, Math.max(chipEnd, untilX, erasedEnd < nextLeft ? erasedEnd : 0));
 
@@ -140,7 +140,7 @@ export function drawRequestLanes(
     const label = placeLabel(row, input, [
       { from: endX, until: nextLeft },
       { from: chipEnd + CHIP_GAP, until: untilX, isRightAligned: true },
-      { from: labelEnds.get(y) ?? frame.left, until: left, isRightAligned: true },
+      { from: labelEnds.get(y) ?? geometry.left, until: left, isRightAligned: true },
     ]);
     if (label !== null) marks.push(drawLabel(label, row, y));
 

@@ -35,17 +35,17 @@ export interface DiagramEventDot {
   readonly labelY: number;
 }
 
-/** Positions the events of a step range that are inside the frame, and labels them where there is space. */
+/** Positions the events of a step range that are inside the diagram, and labels them where there is space. */
 export function layOutEventDots(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   source: StampSource,
   { fromStep, toStep, passages }: VisibleStepRange,
 ): DiagramEventDot[] {
   const { timeline } = source;
   if (toStep - fromStep > MAX_LABELLED_EVENTS) return [];
 
-  const servers = frame.addresses.filter((address) => !isClient(address));
-  const lineY = (address: Address): number => getLaneY(frame, address);
+  const servers = geometry.addresses.filter((address) => !isClient(address));
+  const lineY = (address: Address): number => getLaneY(geometry, address);
   const fromAbove = new Set(
     passages?.filter(({ envelope: { from, to } }) => lineY(from) < lineY(to)).map(({ endStep }) => endStep),
   );
@@ -57,16 +57,16 @@ export function layOutEventDots(
 
   return eventsWithStamps(source, Math.max(1, fromStep), toStep, servers).flatMap((event) => {
     const { step, address } = event;
-    const x = timeToX(frame, timeline.index.atUs(step));
-    if (!frame.addresses.includes(address) || x < frame.left || x > frame.right) return [];
+    const x = timeToX(geometry, timeline.index.atUs(step));
+    if (!geometry.addresses.includes(address) || x < geometry.left || x > geometry.right) return [];
 
     const fullLabel = [event.name, event.stamp].filter(Boolean).join(' ');
     const width = fullLabel.length * LETTER_WIDTH;
-    const endX = Math.max(frame.left + width, x - CURSOR_GAP);
+    const endX = Math.max(geometry.left + width, x - CURSOR_GAP);
     const y = lineY(address);
 
     // A message arriving from above would cross a label above the lane.
-    const sides = fromAbove.has(step) && frame.laneGap >= 2 * BELOW ? [BELOW, ABOVE] : [ABOVE, BELOW];
+    const sides = fromAbove.has(step) && geometry.laneGap >= 2 * BELOW ? [BELOW, ABOVE] : [ABOVE, BELOW];
     const side = sides.find((dy) => isFree(endX - width, y + dy));
     const label = side === undefined ? '' : fullLabel;
     const labelY = y + (side ?? 0);
@@ -77,18 +77,18 @@ export function layOutEventDots(
 
 /** Draws the timestamp with which a process begins, below the name of its lane. */
 export function drawInitialStamp(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   address: Address,
   stamps: StampSource['stamps'],
 ): FigureMark[] {
-  if (stamps === 'none' || frame.laneGap < 2 * BELOW) return [];
-  const text = stamps === 'lamport' ? '0' : formatVectorClock({ vector: new Map() }, frame.addresses);
-  const x = Math.max(0, frame.left - 16 - text.length * LETTER_WIDTH);
+  if (stamps === 'none' || geometry.laneGap < 2 * BELOW) return [];
+  const text = stamps === 'lamport' ? '0' : formatVectorClock({ vector: new Map() }, geometry.addresses);
+  const x = Math.max(0, geometry.left - 16 - text.length * LETTER_WIDTH);
   return [
     {
       kind: 'text',
       x,
-      y: getLaneY(frame, address) + BELOW,
+      y: getLaneY(geometry, address) + BELOW,
       text,
       size: FontSize.label,
       isCode: true,

@@ -54,14 +54,14 @@ export interface TimeBars {
 /** Returns null for a run in which durations decide nothing, and for a range too dense to show single messages. */
 export function drawTimeBars(
   source: TimeBarsInput,
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   range: VisibleStepRange,
 ): TimeBars | null {
   const { timeline } = source;
   if (range.passages === null || !dependsOnDurations(timeline.spec)) return null;
 
   const { periods, clocks } = listServerPeriods(timeline, range.fromStep, range.toStep);
-  const painter = new BarPainter(source, frame, periods);
+  const painter = new BarPainter(source, geometry, periods);
   painter.drawPeriods();
   painter.drawOverlaps();
   if (clocks.some(({ clock }) => clock !== null)) painter.drawClocks(clocks);
@@ -96,19 +96,19 @@ class BarPainter implements TimeBars {
   readonly labelBoxes: Box[] = [];
   readonly height: number;
   private readonly source: TimeBarsInput;
-  private readonly frame: SpaceTimeGeometry;
+  private readonly geometry: SpaceTimeGeometry;
   private readonly periods: readonly Period[];
   /** Where leases or promises are above the lanes, the writes go below them. */
   private readonly hasTwoTracks: boolean;
 
-  constructor(source: TimeBarsInput, frame: SpaceTimeGeometry, periods: readonly Period[]) {
+  constructor(source: TimeBarsInput, geometry: SpaceTimeGeometry, periods: readonly Period[]) {
     this.source = source;
-    this.frame = frame;
+    this.geometry = geometry;
     this.periods = periods;
     this.hasTwoTracks = periods.some(isAboutVotes) && !periods.every(isAboutVotes);
-    const space = frame.laneGap - 2 * LANE_CLEARANCE - 2;
+    const space = geometry.laneGap - 2 * LANE_CLEARANCE - 2;
     this.height = clamp(
-      this.hasTwoTracks ? space / 2 : Math.min(space, frame.laneGap * 0.42),
+      this.hasTwoTracks ? space / 2 : Math.min(space, geometry.laneGap * 0.42),
       MIN_BAR_HEIGHT,
       MAX_BAR_HEIGHT,
     );
@@ -121,14 +121,14 @@ class BarPainter implements TimeBars {
 
   /** Returns the visible part of a bar, or null. How long it will last may be the answer to an open question. */
   private getBox(address: number, fromUs: number, untilUs: number, isBelow = false): Box | null {
-    const { frame, source, height } = this;
-    const startUs = Math.max(fromUs, getTimeAtFraction(frame, 0));
-    const endUs = Math.min(untilUs, getTimeAtFraction(frame, 1), source.hidden.outcomes ? source.atUs : Infinity);
-    if (endUs < startUs || !frame.addresses.includes(address)) return null;
+    const { geometry, source, height } = this;
+    const startUs = Math.max(fromUs, getTimeAtFraction(geometry, 0));
+    const endUs = Math.min(untilUs, getTimeAtFraction(geometry, 1), source.hidden.outcomes ? source.atUs : Infinity);
+    if (endUs < startUs || !geometry.addresses.includes(address)) return null;
 
-    const x = timeToX(frame, startUs);
-    const y = getLaneY(frame, address) + (isBelow ? LANE_CLEARANCE : -LANE_CLEARANCE - height);
-    return { x, y, width: Math.max(MIN_BAR_WIDTH, timeToX(frame, endUs) - x), height };
+    const x = timeToX(geometry, startUs);
+    const y = getLaneY(geometry, address) + (isBelow ? LANE_CLEARANCE : -LANE_CLEARANCE - height);
+    return { x, y, width: Math.max(MIN_BAR_WIDTH, timeToX(geometry, endUs) - x), height };
   }
 
   private addBar(box: Box, style: ShapeStyle, meaning: BarMeaning, layer = this.bars): void {
@@ -137,13 +137,13 @@ class BarPainter implements TimeBars {
     layer.push({ kind: 'rect', ...box, radius: 3, ...style, attributes, meaning });
   }
 
-  /** Writes a label that starts at `x`, unless it would leave the frame or cover another. */
+  /** Writes a label that starts at `x`, unless it would leave the diagram or cover another. */
   private addLabel(x: number, middle: number, label: string, style: Partial<TextMark>): boolean {
     const box = { x, y: middle - LABEL_HEIGHT / 2, width: measureLabel(label), height: LABEL_HEIGHT };
-    const isInside = x >= this.frame.left && x + box.width <= this.frame.right + 1;
+    const isInside = x >= this.geometry.left && x + box.width <= this.geometry.right + 1;
     // A label with a halo stays legible where it is taller than its bar.
     const hasHeight =
-      style.hasHalo === true ? this.frame.laneGap >= LABEL_HEIGHT + LANE_CLEARANCE : this.height >= LABEL_HEIGHT - 2;
+      style.hasHalo === true ? this.geometry.laneGap >= LABEL_HEIGHT + LANE_CLEARANCE : this.height >= LABEL_HEIGHT - 2;
     if (!hasHeight || !isInside || this.labelBoxes.some((other) => boxesOverlap(box, other))) return false;
 
     this.labelBoxes.push(box);
@@ -190,11 +190,11 @@ class BarPainter implements TimeBars {
     if (box === null) return;
 
     const title = texts.bars.kinds[kind];
-    const windowEndUs = getTimeAtFraction(this.frame, 1);
+    const windowEndUs = getTimeAtFraction(this.geometry, 1);
     // In a window of the past, the steps that may have renewed or ended the bar have not been read.
     const knownUntilUs = hidden.outcomes || windowEndUs < atUs ? Math.min(atUs, windowEndUs) : Number.MAX_SAFE_INTEGER;
     const isEndKnown = untilUs <= knownUntilUs;
-    const hasTimeAxis = this.frame.scale.lineStarts === undefined;
+    const hasTimeAxis = this.geometry.scale.lineStarts === undefined;
     const labels = [title, texts.bars.shortKinds[kind]];
     if (isEndKnown && hasTimeAxis && isAboutVotes(period))
       labels.unshift(texts.bars.until(title, formatRoundedMs(untilUs)));
@@ -231,15 +231,15 @@ class BarPainter implements TimeBars {
   }
 
   drawOverlaps(): void {
-    const { frame, height } = this;
+    const { geometry, height } = this;
     const { timeline, step, atUs, name, texts } = this.source;
     const isWrong = timeline.spec.broken.length > 0 || timeline.violations.some((violation) => violation.step <= step);
 
     for (const { address, leader, fromUs, untilUs } of listLeaseOverlaps(timeline, this.periods, step, atUs)) {
       const bar = this.getBox(address, fromUs, untilUs);
-      if (bar === null || !frame.addresses.includes(leader)) continue;
+      if (bar === null || !geometry.addresses.includes(leader)) continue;
 
-      const lanes = [address, leader].map((host) => getLaneY(frame, host));
+      const lanes = [address, leader].map((host) => getLaneY(geometry, host));
       const y = Math.min(...lanes) - LANE_CLEARANCE - height - 2;
       const box = { ...bar, y, height: Math.max(...lanes) + LANE_CLEARANCE - y };
       const label = texts.bars.overlap(name(leader));
@@ -252,7 +252,7 @@ class BarPainter implements TimeBars {
       );
 
       const width = measureLabel(label);
-      const x = clamp(box.x + (box.width - width) / 2, frame.left, frame.right - width);
+      const x = clamp(box.x + (box.width - width) / 2, geometry.left, geometry.right - width);
       const style = { ink: isWrong ? 'violation' : 'accent-text', isStrong: true, hasHalo: true, meaning } as const;
       this.addLabel(x, y - LABEL_HEIGHT / 2 - 1, label, style);
     }
@@ -260,26 +260,26 @@ class BarPainter implements TimeBars {
 
   /** The lanes with a true clock get ticks too, to compare with. */
   drawClocks(clocks: readonly ClockSetting[]): void {
-    const { frame } = this;
+    const { geometry } = this;
     const { name, texts } = this.source;
 
     for (const [index, setting] of clocks.entries()) {
       const { address, clock } = setting;
       const next = clocks.find((other, position) => position > index && other.address === address);
-      const fromUs = Math.max(setting.fromUs, getTimeAtFraction(frame, 0));
-      const untilUs = Math.min(next?.fromUs ?? Infinity, getTimeAtFraction(frame, 1));
-      if (untilUs <= fromUs || !frame.addresses.includes(address)) continue;
+      const fromUs = Math.max(setting.fromUs, getTimeAtFraction(geometry, 0));
+      const untilUs = Math.min(next?.fromUs ?? Infinity, getTimeAtFraction(geometry, 1));
+      if (untilUs <= fromUs || !geometry.addresses.includes(address)) continue;
 
-      const y = getLaneY(frame, address);
+      const y = getLaneY(geometry, address);
       const label = texts.bars.clock(String(getClockRate(clock) / NOMINAL_CLOCK_RATE_PPM));
       const attributes = { role: 'img', 'aria-label': name(address) + texts.common.signs.colon + label };
-      const labelX = timeToX(frame, untilUs) - measureLabel(label);
+      const labelX = timeToX(geometry, untilUs) - measureLabel(label);
       const meaning: BarMeaning = { kind: 'clockBar', server: address, value: label };
       const ink = this.isSubject(address) ? 'accent-text' : 'text';
       const style = { isStrong: true, hasHalo: true, ink, meaning } as const;
-      const isLabelled = labelX >= timeToX(frame, fromUs) && this.addLabel(labelX, y, label, style);
+      const isLabelled = labelX >= timeToX(geometry, fromUs) && this.addLabel(labelX, y, label, style);
 
-      const ticks = listClockTicks(frame, { ...setting, fromUs }, untilUs).filter((x) => !isLabelled || x < labelX);
+      const ticks = listClockTicks(geometry, { ...setting, fromUs }, untilUs).filter((x) => !isLabelled || x < labelX);
       const d = ticks.map((x) => `M${x} ${y}v${LANE_CLEARANCE + TICK_LENGTH}`).join('');
       if (d !== '') this.backdrop.push({ kind: 'path', d, ...getBarStyle('clock', 0), attributes, meaning });
     }
@@ -287,16 +287,16 @@ class BarPainter implements TimeBars {
 }
 
 /** A true clock ticks twice for each tick of the axis. A script's axis shortens its gaps, so there no clock ticks. */
-function listClockTicks(frame: SpaceTimeGeometry, { clock, fromUs }: ClockSetting, untilUs: number): number[] {
-  if (frame.scale.lineStarts !== undefined) return [];
-  const [firstUs = 0, secondUs = firstUs + frame.window.spanUs] = getTimeAxisTicks(frame);
+function listClockTicks(geometry: SpaceTimeGeometry, { clock, fromUs }: ClockSetting, untilUs: number): number[] {
+  if (geometry.scale.lineStarts !== undefined) return [];
+  const [firstUs = 0, secondUs = firstUs + geometry.window.spanUs] = getTimeAxisTicks(geometry);
   const intervalUs = (secondUs - firstUs) / 2;
 
   const first = Math.ceil(readClockAt(clock, fromUs) / intervalUs);
   const count = Math.floor(readClockAt(clock, untilUs) / intervalUs) - first + 1;
-  if (count * MIN_TICK_GAP > frame.right - frame.left) return [];
+  if (count * MIN_TICK_GAP > geometry.right - geometry.left) return [];
   return Array.from({ length: count }, (_, index) =>
-    timeToX(frame, localToVirtualTime(clock, (first + index) * intervalUs)),
+    timeToX(geometry, localToVirtualTime(clock, (first + index) * intervalUs)),
   );
 }
 

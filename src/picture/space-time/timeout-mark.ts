@@ -17,14 +17,14 @@ const LABEL_GAP = 10;
 const MIN_ARROW_LENGTH = 18;
 
 /** Draws the timer that has run out as an arrow below its server's lane, from when it was set to the timeout. */
-export function drawTimeout(frame: SpaceTimeGeometry, timeout: Timeout, context: TextContext): FigureMark[] {
+export function drawTimeout(geometry: SpaceTimeGeometry, timeout: Timeout, context: TextContext): FigureMark[] {
   const { server, setAtUs, atUs } = timeout;
-  const endX = timeToX(frame, atUs);
-  if (!frame.addresses.includes(server) || endX <= frame.left || endX > frame.right) return [];
+  const endX = timeToX(geometry, atUs);
+  if (!geometry.addresses.includes(server) || endX <= geometry.left || endX > geometry.right) return [];
 
-  const laneY = getLaneY(frame, server);
-  const y = laneY + Math.min(ARROW_OFFSET, frame.laneGap / 2);
-  const startX = Math.max(frame.left, Math.min(timeToX(frame, setAtUs ?? atUs), endX - MIN_ARROW_LENGTH));
+  const laneY = getLaneY(geometry, server);
+  const y = laneY + Math.min(ARROW_OFFSET, geometry.laneGap / 2);
+  const startX = Math.max(geometry.left, Math.min(timeToX(geometry, setAtUs ?? atUs), endX - MIN_ARROW_LENGTH));
   const points = [startX, endX - 1].map((x) => ({ x, y }));
   const marks: FigureMark[] = [
     { kind: 'line', points, hasArrow: true, stroke: 'accent', thickness: 2.2 },
@@ -33,8 +33,8 @@ export function drawTimeout(frame: SpaceTimeGeometry, timeout: Timeout, context:
 
   // The label ends before the timeout, where the vote requests leave.
   const labels = [describeTimeout(timeout, context), context.texts.reasonLabels.timedOut];
-  const label = labels.find((each) => endX - LABEL_GAP - estimateTextWidth(each, FontSize.caption) >= frame.left);
-  const labelY = frame.laneGap >= LABEL_OFFSET + ARROW_OFFSET ? laneY + LABEL_OFFSET : y;
+  const label = labels.find((each) => endX - LABEL_GAP - estimateTextWidth(each, FontSize.caption) >= geometry.left);
+  const labelY = geometry.laneGap >= LABEL_OFFSET + ARROW_OFFSET ? laneY + LABEL_OFFSET : y;
   if (label !== undefined)
     marks.push(captionAt(endX - LABEL_GAP, labelY, label, { ...NOTE_TEXT, anchor: 'end', hasHalo: true }));
   return withMeaning({ kind: 'timedOut', server }, marks);

@@ -238,8 +238,8 @@ export const embed = {
     'The page that embeds this frame may block saving and printing. If nothing happens, open the run in Raftlight.',
 
   frame: 'Embed in a page or a slide',
-  aboutFrame: 'Shows this moment in a frame with its own controls. The frame stores nothing in the reader’s browser.',
-  frameTitle: (title: string) => `Raftlight: ${title}`,
+  aboutIframe: 'Shows this moment in a frame with its own controls. The frame stores nothing in the reader’s browser.',
+  iframeTitle: (title: string) => `Raftlight: ${title}`,
   theme: 'Light or dark',
   themes: { own: 'reader’s preference', light: 'light', dark: 'dark' },
   code: 'Embed code',

@@ -139,7 +139,7 @@ export const scenePlayback = {
   arrowToScene: 'The next → returns to the scene.',
   arrowToScript: 'The next → returns to the script.',
   attempt: 'Attempt',
-  frameEnded: 'That was the last stop. Click outside this frame to return to the slides or the page.',
+  embedEnded: 'That was the last stop. Click outside this frame to return to the slides or the page.',
   toOwnRun: 'Back to your run',
   toLecture: 'Back to the lecture',
   toOriginal: 'Back to the original',

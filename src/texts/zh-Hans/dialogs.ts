@@ -230,8 +230,8 @@ export const embed: Texts['embed'] = {
   mayBeForbidden: '外层页面可能不允许这个框架保存文件或打印。如果没有反应，请在 Raftlight 中打开。',
 
   frame: '嵌入网页或幻灯片',
-  aboutFrame: '把此刻放进一个框架，附带播放条。框架不保存任何内容，也不用 cookie。',
-  frameTitle: (title) => `Raftlight：${title}`,
+  aboutIframe: '把此刻放进一个框架，附带播放条。框架不保存任何内容，也不用 cookie。',
+  iframeTitle: (title) => `Raftlight：${title}`,
   theme: '明暗',
   themes: { own: '随读者的设置', light: '浅色', dark: '深色' },
   code: '框架代码',

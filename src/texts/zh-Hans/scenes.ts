@@ -116,7 +116,7 @@ export const scenePlayback: Texts['scenePlayback'] = {
   arrowToScene: '再按 → 就回到场景。',
   arrowToScript: '再按 → 就回到脚本。',
   attempt: '尝试',
-  frameEnded: '这是最后一站。点击此框之外，即可回到幻灯片或页面。',
+  embedEnded: '这是最后一站。点击此框之外，即可回到幻灯片或页面。',
   toOwnRun: '回到您的运行',
   toLecture: '回到讲课',
   toOriginal: '回到原来的运行',

@@ -467,7 +467,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   // The last of the three frames is partly in sight, and scrolls.
   'closing-logs-that-scroll': {
     open: visit('#/scene/last-trap?stop=9'),
-    shows: '.stop-figure .frame-caption',
+    shows: '.stop-figure .panel-caption',
     sizes: ['smallPhone'],
   },
   'closing-rings': {
@@ -503,7 +503,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     shows: '.editor-outline',
     sizes: PRESENTED,
   },
-  embedded: { open: visit('#/scene/split-vote?m=embed&stop=2'), shows: '.frame-bar', sizes: ['projector'] },
+  embedded: { open: visit('#/scene/split-vote?m=embed&stop=2'), shows: '.embed-bar', sizes: ['projector'] },
 
   // Menus and dialogs
   menu: {

@@ -21,7 +21,7 @@ import { keepPointerAwake, measure } from './still-page.ts';
 const TOLERANCE_PX = 2;
 const MAX_MOMENTS = 60;
 /** From this size up, not even a question may move the picture. */
-const ONE_FRAME_WINDOW = { width: 1200, height: 780 };
+const ONE_ARRANGEMENT_WINDOW = { width: 1200, height: 780 };
 
 const LECTURES = [NAMED_PLAYLISTS.lecture, NAMED_PLAYLISTS['short-lecture'], NAMED_PLAYLISTS['short-lecture-2']];
 const TAUGHT_SCENES = new Set([
@@ -64,9 +64,9 @@ async function observe(): Promise<Moment> {
   const [, stop = 0, count = -1] = /(?:stop|第) (\d+) (?:of|\/) (\d+)/i.exec(position)?.map(Number) ?? [];
   const scenario = window.raftlight.scenario() as Scenario;
   const { view, table } = scenario.beats?.[stop - 1]?.focus ?? {};
-  // In one frame, a stop's view counts only if it brings another pane or table, or the two-line heading of nextIndex.
+  // In one arrangement, a stop's view counts only if it brings another pane or table, or the two-line heading of nextIndex.
   const parts = [
-    ...document.querySelectorAll('[data-one-frame] :is(.region, .log-answer, .file-systems, .heading-nextIndex)'),
+    ...document.querySelectorAll('[data-one-arrangement] :is(.region, .log-answer, .file-systems, .heading-nextIndex)'),
   ];
   const shown = parts.length > 0 ? parts.map(({ classList }) => classList.value) : [view, table];
   const dividers = [...document.querySelectorAll('.row-rules [stroke-dasharray]')];
@@ -136,7 +136,8 @@ async function walkScene(
   visit?: (moment: Moment) => Promise<void>,
 ): Promise<(string | null)[]> {
   const { width = 0, height = 0 } = page.viewportSize() ?? {};
-  const isOneFrame = !isPresented && width >= ONE_FRAME_WINDOW.width && height >= ONE_FRAME_WINDOW.height;
+  const hasOneArrangement =
+    !isPresented && width >= ONE_ARRANGEMENT_WINDOW.width && height >= ONE_ARRANGEMENT_WINDOW.height;
 
   const moves: (string | null)[] = [];
   let before = await page.evaluate(observe);
@@ -144,8 +145,8 @@ async function walkScene(
     expect(moves.length, `presses up to "${before.headline}"`).toBeLessThan(MAX_MOMENTS);
     await goOn(page, before, isPresented);
     const after = await page.evaluate(observe);
-    const isReframed = before.hasQuestion !== after.hasQuestion || after.isAsking;
-    moves.push(isReframed && !isOneFrame ? null : describeMove(before, after));
+    const isRearranged = before.hasQuestion !== after.hasQuestion || after.isAsking;
+    moves.push(isRearranged && !hasOneArrangement ? null : describeMove(before, after));
     await visit?.(after);
     before = after;
   }
@@ -200,17 +201,17 @@ function findControlAt({ x, y }: Point): 'continue' | 'other' | 'none' {
 }
 
 const QUIZ_SCENES = LIBRARY.filter(({ questions }) => questions.length > 0).map(({ id }) => id);
-const ONE_FRAME_STAGES = [
+const ONE_ARRANGEMENT_STAGES = [
   { size: 'tallLaptop', sample: ['leader-leaves', 'log-consistency', 'lagging-commit'] },
   { size: 'desktop', sample: ['asked-twice'] },
 ] as const;
 
-for (const { size, sample } of ONE_FRAME_STAGES) {
+for (const { size, sample } of ONE_ARRANGEMENT_STAGES) {
   test.describe(() => {
     test.use(SIZES[size]);
 
     for (const id of atLevel('release') ? QUIZ_SCENES : sample) {
-      test(`${id} keeps one frame, and one place for Continue, on ${size}`, async ({ page }) => {
+      test(`${id} keeps one arrangement, and one place for Continue, on ${size}`, async ({ page }) => {
         await openPage(page, `#/scene/${id}`);
         const column = await page.locator('.reading-column').evaluate((element) => element.getBoundingClientRect());
         const corner = { x: column.left + 30, y: column.bottom - 25 };

@@ -35,7 +35,7 @@ it('prints a closing figure in the strip and the key, and not in the students’
   const scenes = [{ title: 'trap', stops, story: [] }];
   for (const kind of ['strip', 'key', 'handout'] as const) {
     const { unmount } = render(<PrintJobView paper={{ kind, title: 'trap', hash: null, scenes }} />);
-    const printed = [...document.querySelectorAll('.printed-frames figure:has(svg) figcaption')];
+    const printed = [...document.querySelectorAll('.printed-panels figure:has(svg) figcaption')];
     expect(printed.map(({ textContent }) => textContent)).toEqual(kind === 'handout' ? [] : captions);
     expect(document.body.textContent.includes(stops.at(-1)?.text ?? '')).toBe(kind !== 'handout');
     unmount();

@@ -269,7 +269,7 @@ describe('an ordinary stop of a scene with questions', () => {
     ['without its questions', withoutQuestions, null],
   ])('has the right column %s', (_, given, column) => {
     const layout = layOut('laptop', { scene: { needs }, isSpacious: true, ...given });
-    expect(layout).toMatchObject({ column, isOneFrame: column === 'reading' });
+    expect(layout).toMatchObject({ column, hasOneArrangement: column === 'reading' });
   });
 
   it.each(['phone', 'sideways', 'laptop'] as const)('folds the actions for a reader: %s', (screen) => {

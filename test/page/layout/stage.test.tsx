@@ -119,5 +119,5 @@ it('shows all three frames of a figure in a space that is too small for them', a
   await openSceneAt('old-term-trap');
   seekToStop(getStops(app().scenario).findLastIndex(({ figure }) => figure?.frames.length === 3));
   render(<StopFigureView />);
-  expect(listTexts('.frame-caption')).toHaveLength(3);
+  expect(listTexts('.panel-caption')).toHaveLength(3);
 });

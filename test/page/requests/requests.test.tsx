@@ -55,7 +55,7 @@ it('shows a write that still waits and the two requests that have ended since, i
 it('keeps the table in place from one line to three rows', () => {
   const measure = () => [
     document.querySelector('.log-table')?.getAttribute('viewBox'),
-    document.querySelector('.log-frame')?.getAttribute('style'),
+    document.querySelector('.log-box')?.getAttribute('style'),
   ];
   seekToMs(100);
   const before = measure();

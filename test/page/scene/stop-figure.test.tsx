@@ -9,7 +9,7 @@ import { encodeStartLink, parseLink } from '#scenario/links/link.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
-import type { FrameJson, StopJson } from '#scenario/types.ts';
+import type { PanelJson, StopJson } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '#texts/en/index.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -18,18 +18,18 @@ import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(1200, 400);
 
-const START: FrameJson = { at: 10, caption: { en: 'No leader' } };
-const ELECTED: FrameJson = { when: { type: 'RoleChanged', to: 'leader' }, caption: { en: 'A leader' } };
-const LATE: FrameJson = { at: 900, caption: { en: 'Too late' } };
+const START: PanelJson = { at: 10, caption: { en: 'No leader' } };
+const ELECTED: PanelJson = { when: { type: 'RoleChanged', to: 'leader' }, caption: { en: 'A leader' } };
+const LATE: PanelJson = { at: 900, caption: { en: 'Too late' } };
 
-function createStops(frames: readonly FrameJson[]): StopJson[] {
+function createStops(frames: readonly PanelJson[]): StopJson[] {
   return [
     { at: 500, text: { en: 'The conclusion.' } },
     { at: 500, text: { en: 'The moral.' }, figure: { view: 'cluster', frames } },
   ];
 }
 
-async function openFigure(frames: readonly FrameJson[]): Promise<HTMLElement[]> {
+async function openFigure(frames: readonly PanelJson[]): Promise<HTMLElement[]> {
   openDefaultRun({ beats: createStops(frames) });
   goToNextStop();
   render(<LivePicture />);

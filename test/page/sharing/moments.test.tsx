@@ -85,7 +85,7 @@ it('keeps a typed title as text in the tab and in embed code, and in no link of 
   await copyLink(() => (code = screen.getByLabelText<HTMLTextAreaElement>(en.embed.code).value));
 
   const { body } = new DOMParser().parseFromString(code, 'text/html');
-  expect([body.children.length, body.querySelector('iframe')?.title]).toEqual([1, en.embed.frameTitle(title)]);
+  expect([body.children.length, body.querySelector('iframe')?.title]).toEqual([1, en.embed.iframeTitle(title)]);
   for (const hash of [new URL(body.querySelector('iframe')?.src ?? '').hash, link]) {
     await tab.load(hash);
     render(<AppShell />);

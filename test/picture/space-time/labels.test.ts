@@ -13,10 +13,13 @@ function drawLabels() {
   );
   const input = createFigureInputAt({ ...defaultScenario, actions }, 500);
   const addresses = input.timeline.worldAt(input.step).hosts.map(({ address }) => address);
-  const frame = createSpaceTimeGeometry({ width: 900, height: 500 }, addresses, { fromUs: 380_000, spanUs: 120_000 });
+  const geometry = createSpaceTimeGeometry({ width: 900, height: 500 }, addresses, {
+    fromUs: 380_000,
+    spanUs: 120_000,
+  });
   return drawSpaceTimeDiagram(
     input,
-    frame,
+    geometry,
     { fromStep: 0, toStep: input.step, passages: listMessageTransits(input.timeline, 0, input.step) },
     true,
   ).labels;

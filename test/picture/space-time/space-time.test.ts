@@ -19,7 +19,7 @@ import {
 import type { LaneChange } from '#timeline/changes.ts';
 import type { MessageTransit } from '#timeline/history/message-transits.ts';
 
-const frame = createSpaceTimeGeometry({ width: 1046, height: 400 }, [101, 1, 2, 3], {
+const geometry = createSpaceTimeGeometry({ width: 1046, height: 400 }, [101, 1, 2, 3], {
   fromUs: 100_000,
   spanUs: 500_000,
 });
@@ -28,24 +28,24 @@ function change(atUs: number, term: number): LaneChange {
   return { step: atUs, atUs, address: 1, state: 'up', term, role: 'follower' };
 }
 
-describe('the frame', () => {
+describe('the geometry', () => {
   it('maps the position of a time back to that time', async () => {
     await fc.assert(
       fc.property(fc.integer({ min: 100_000, max: 600_000 }), (us) => {
-        expect(Math.abs(xToTime(frame, timeToX(frame, us)) - us)).toBeLessThanOrEqual(26);
+        expect(Math.abs(xToTime(geometry, timeToX(geometry, us)) - us)).toBeLessThanOrEqual(26);
       }),
       { seed: 1 },
     );
   });
 
   it('stacks the lanes in the given order, inside the drawing', () => {
-    const ys = frame.addresses.map((address) => getLaneY(frame, address));
+    const ys = geometry.addresses.map((address) => getLaneY(geometry, address));
     expect(ys).toEqual([...ys].sort((a, b) => a - b));
-    expect(ys.every((y) => y > 0 && y < frame.bottom)).toBe(true);
+    expect(ys.every((y) => y > 0 && y < geometry.bottom)).toBe(true);
   });
 
   it('labels round times inside the time window', () => {
-    for (const us of getTimeAxisTicks(frame)) {
+    for (const us of getTimeAxisTicks(geometry)) {
       expect(us % 10_000).toBe(0);
       expect(us).toBeGreaterThanOrEqual(100_000);
       expect(us).toBeLessThanOrEqual(600_000);
@@ -55,27 +55,29 @@ describe('the frame', () => {
 
 describe('bands', () => {
   it('follow each other without a gap from the edge of the window to the end of the run', () => {
-    const bands = getLaneSegments(frame, [change(0, 1), change(200_000, 2), change(400_000, 3)], 1, 500_000);
+    const bands = getLaneSegments(geometry, [change(0, 1), change(200_000, 2), change(400_000, 3)], 1, 500_000);
     expect(bands.map((band) => band.change.term)).toEqual([1, 2, 3]);
-    expect(bands[0]?.x).toBe(frame.left);
+    expect(bands[0]?.x).toBe(geometry.left);
     for (const [place, band] of bands.entries()) {
-      expect(band.x + band.width).toBeCloseTo(bands[place + 1]?.x ?? timeToX(frame, 500_000), 5);
+      expect(band.x + band.width).toBeCloseTo(bands[place + 1]?.x ?? timeToX(geometry, 500_000), 5);
     }
   });
 
   it('omit what is not visible', () => {
-    expect(getLaneSegments(frame, [change(0, 1), change(50_000, 2), change(700_000, 3)], 1, 900_000)).toHaveLength(1);
+    expect(getLaneSegments(geometry, [change(0, 1), change(50_000, 2), change(700_000, 3)], 1, 900_000)).toHaveLength(
+      1,
+    );
   });
 });
 
 describe('the line of a message', () => {
   const envelope = { from: 1, to: 3, sentAtUs: 200_000 } as ClusterEnvelope;
   const endOf = (fate: MessageTransit['fate']) =>
-    toMessageLine(frame, { envelope, endStep: 9, endAtUs: 300_000, fate }).end.y;
+    toMessageLine(geometry, { envelope, endStep: 9, endAtUs: 300_000, fate }).end.y;
 
   it('ends at the receiver, or before it if the message was lost or is held', () => {
-    expect([endOf('arrived'), endOf('underWay')]).toEqual([getLaneY(frame, 3), getLaneY(frame, 3)]);
-    expect(endOf('lost')).toBeLessThan(getLaneY(frame, 3));
+    expect([endOf('arrived'), endOf('underWay')]).toEqual([getLaneY(geometry, 3), getLaneY(geometry, 3)]);
+    expect(endOf('lost')).toBeLessThan(getLaneY(geometry, 3));
     expect(endOf('held')).toBeLessThan(endOf('lost'));
   });
 });
@@ -97,11 +99,11 @@ describe('finding a message by a point', () => {
 
 describe('the outline of the causal past', () => {
   it('extends on each lane to the last known moment, or to the left edge if there is none', () => {
-    const outline = buildCausalConePath(frame, new Map([[1, 300_000]]), 'past');
-    expect(outline).toContain(`L${timeToX(frame, 300_000)} ${getLaneY(frame, 1)}`);
-    expect(outline).toContain(`L${frame.left} ${getLaneY(frame, 2)}`);
-    const future = buildCausalConePath(frame, new Map([[1, 300_000]]), 'future');
-    expect(future).toContain(`L${frame.right} ${getLaneY(frame, 2)}`);
+    const outline = buildCausalConePath(geometry, new Map([[1, 300_000]]), 'past');
+    expect(outline).toContain(`L${timeToX(geometry, 300_000)} ${getLaneY(geometry, 1)}`);
+    expect(outline).toContain(`L${geometry.left} ${getLaneY(geometry, 2)}`);
+    const future = buildCausalConePath(geometry, new Map([[1, 300_000]]), 'future');
+    expect(future).toContain(`L${geometry.right} ${getLaneY(geometry, 2)}`);
   });
 });
 
@@ -129,7 +131,7 @@ describe('following the cursor', () => {
 
 describe('events too dense to draw individually', () => {
   it('become bars whose height shows the density, and indistinguishable dots are merged', () => {
-    const path = buildDensityBarsPath(frame, 1, [0, 1, 4, 0], 4);
+    const path = buildDensityBarsPath(geometry, 1, [0, 1, 4, 0], 4);
     const bars = [...path.matchAll(/v-([\d.]+)/g)].map(([, height]) => Number(height));
     expect(bars).toHaveLength(2);
     expect(bars[1]).toBeCloseTo((bars[0] ?? 0) * 2, 0);

@@ -1,5 +1,5 @@
 import { evaluateStop } from '#analysis/questions/answer.ts';
-import { findSceneEnd, locateFrames } from '#analysis/questions/locate-stops.ts';
+import { findSceneEnd, locatePanels } from '#analysis/questions/locate-stops.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { getChoiceText, isClaimChoice, type StopJson, type TranslatedTextJson } from '#scenario/types.ts';
 import type { RunCursor } from '#timeline/stop-finder.ts';
@@ -58,7 +58,7 @@ function listStopSections(run: SceneRun, stop: StopJson, stopIndex: number): Sec
   }
 
   const frames = stop.figure?.frames ?? [];
-  const frameMoments = asked === undefined ? [] : locateFrames(run.timeline, frames, asked);
+  const frameMoments = asked === undefined ? [] : locatePanels(run.timeline, frames, asked);
   for (const [frameIndex, { caption, focus }] of frames.entries()) {
     sections.push({
       heading: `${heading}, frame ${frameIndex + 1}`,

@@ -10,7 +10,7 @@ import { SVG_PATTERN_DEFS } from '#picture/svg/page-paint.ts';
 import { inlineComputedStyles, svgElementToPng } from '#picture/svg/svg-file.ts';
 import { formatReportAsMarkdown, type LocalizedLogReport, localizeLogReport } from '../describe/report.ts';
 import { type DiagnoseTexts, getDiagnoseTexts } from '../texts/index.ts';
-import { computeLogDiagramFrame, type LogDiagramProps, LogDiagramSvg } from './lanes.tsx';
+import { computeLogDiagramGeometry, type LogDiagramProps, LogDiagramSvg } from './lanes.tsx';
 
 /** Copies the report as Markdown, and saves the diagram that it references as a PNG file. */
 export function CopyReportButton(shown: LogDiagramProps) {
@@ -117,7 +117,7 @@ function ExportedDiagram(shown: LogDiagramProps) {
         {logsWindow.pictureTitle(from ?? '', to ?? '')}
       </text>
       <g transform={`translate(${edge} ${HEADER_HEIGHT})`}>
-        <LogDiagramSvg report={report} lanes={shown.lanes} frame={computeLogDiagramFrame(size, shown)} />
+        <LogDiagramSvg report={report} lanes={shown.lanes} geometry={computeLogDiagramGeometry(size, shown)} />
       </g>
       <text x={edge} y={height - 14}>
         {logsWindow.legend}

@@ -59,17 +59,17 @@ export function InteractiveLogDiagram({ report, lanes, window, atUs, outage, onT
   const [box, size] = useElementSize<HTMLDivElement>();
   const svg = useRef<SVGSVGElement>(null);
   useSvgPatterns();
-  const frame = useMemo(() => computeLogDiagramFrame(size, { report, window }), [size, report, window]);
+  const geometry = useMemo(() => computeLogDiagramGeometry(size, { report, window }), [size, report, window]);
   // Render the lanes in a later task than the text, once their width is known.
   const isDrawn = useDeferredValue(true, false);
 
-  const zoomBy = useTimeZoom(svg, frame, onWindow);
+  const zoomBy = useTimeZoom(svg, geometry, onWindow);
   const choose = ({ currentTarget, clientX }: MouseEvent): void => {
-    const us = xToTime(frame, clientX - currentTarget.getBoundingClientRect().left);
+    const us = xToTime(geometry, clientX - currentTarget.getBoundingClientRect().left);
     onTime(Math.min(lanes.endUs, us));
   };
 
-  const x = timeToX(frame, atUs);
+  const x = timeToX(geometry, atUs);
   const startUs = report.fromUs ?? 0;
   const chosen = outage
     ? [{ fromUs: outage.fromUs - startUs, toUs: (outage.toUs ?? startUs + lanes.endUs) - startUs }]
@@ -91,9 +91,9 @@ export function InteractiveLogDiagram({ report, lanes, window, atUs, outage, onT
       </div>
       <div ref={box} title={logsWindow.legend} style={{ height: 60 + Math.min(240, 34 * report.servers.length) }}>
         <SvgCanvas ref={svg} {...size} {...ariaRoleProps('img', logsWindow.lanesAbout)} onClick={choose}>
-          {isDrawn && <LogDiagramSvg report={report} lanes={lanes} frame={frame} />}
-          <path className="diagnose-chosen" d={buildTimeRangeBarsPath(frame, chosen, 20)} />
-          {x >= frame.left && <line className="diagnose-now" x1={x} x2={x} y1={20} y2={frame.bottom} />}
+          {isDrawn && <LogDiagramSvg report={report} lanes={lanes} geometry={geometry} />}
+          <path className="diagnose-chosen" d={buildTimeRangeBarsPath(geometry, chosen, 20)} />
+          {x >= geometry.left && <line className="diagnose-now" x1={x} x2={x} y1={20} y2={geometry.bottom} />}
         </SvgCanvas>
       </div>
     </section>
@@ -103,10 +103,10 @@ export function InteractiveLogDiagram({ report, lanes, window, atUs, outage, onT
 /** Zooms and pans the time window by wheel, touch and drag. Returns a function that zooms around the centre. */
 function useTimeZoom(
   svg: RefObject<SVGSVGElement | null>,
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   onWindow: (window: TimeWindow) => void,
 ): (factor: number) => void {
-  const { left, right } = frame;
+  const { left, right } = geometry;
   const zooming = useRef<TimeZoomController | null>(null);
   useEffect(() => {
     if (svg.current === null) return;
@@ -116,7 +116,7 @@ function useTimeZoom(
   }, [svg, left, right, onWindow]);
   // Tell the zoom handler the visible time window. This also runs after the handler is recreated, because a new one has
   // none yet.
-  useEffect(() => zooming.current?.show(frame.window), [frame]);
+  useEffect(() => zooming.current?.show(geometry.window), [geometry]);
   return useCallback((factor) => zooming.current?.by(factor), []);
 }
 
@@ -128,7 +128,7 @@ export interface LogDiagramProps {
 }
 
 /** Computes the layout of a report's lanes in a drawing of this size. */
-export function computeLogDiagramFrame(
+export function computeLogDiagramGeometry(
   size: Size,
   { report, window }: Pick<LogDiagramProps, 'report' | 'window'>,
 ): SpaceTimeGeometry {
@@ -144,8 +144,8 @@ export function computeLogDiagramFrame(
 export function LogDiagramSvg({
   report,
   lanes,
-  frame,
-}: Omit<LogDiagramProps, 'window'> & { readonly frame: SpaceTimeGeometry }) {
+  geometry,
+}: Omit<LogDiagramProps, 'window'> & { readonly geometry: SpaceTimeGeometry }) {
   const texts = useFeatureTexts(getDiagnoseTexts);
   const { logsWindow, spacetime } = texts;
   const clip = useId();
@@ -164,56 +164,56 @@ export function LogDiagramSvg({
   const widest = gaps.map((gap) => gap.widest);
 
   const [bands, signs] = useMemo(() => {
-    const marks = drawLanes(frame, lanes, { ...spacetime, down: logsWindow.notRunning, paused: '' });
+    const marks = drawLanes(geometry, lanes, { ...spacetime, down: logsWindow.notRunning, paused: '' });
     return [<SvgMarks key="bands" marks={marks[0]} />, <SvgMarks key="signs" marks={marks[1]} />];
-  }, [frame, lanes, spacetime, logsWindow]);
+  }, [geometry, lanes, spacetime, logsWindow]);
 
   const isWide = ({ fromUs, toUs }: LogTimeRange): boolean =>
-    timeToX(frame, toUs) - timeToX(frame, fromUs) > LABEL_WIDTH;
+    timeToX(geometry, toUs) - timeToX(geometry, fromUs) > LABEL_WIDTH;
   const headings = useMemo(
     () =>
-      layOutHeadings(frame, sortOutagesBySeverity(gaps), ({ finding }) =>
+      layOutHeadings(geometry, sortOutagesBySeverity(gaps), ({ finding }) =>
         formatOutageDuration(finding, report.toUs ?? 0, texts),
       ),
-    [frame, gaps, report, texts],
+    [geometry, gaps, report, texts],
   );
 
   return (
     <g className="diagnose-drawing">
       <clipPath id={clip}>
-        <rect x={frame.left} width={frame.right - frame.left} height={frame.bottom} />
+        <rect x={geometry.left} width={geometry.right - geometry.left} height={geometry.bottom} />
       </clipPath>
-      {computeWallClockTicks(frame, report.fromUs ?? 0).map(({ x, label }) => (
-        <text key={x} className="diagnose-tick" x={x} y={frame.bottom + 17}>
+      {computeWallClockTicks(geometry, report.fromUs ?? 0).map(({ x, label }) => (
+        <text key={x} className="diagnose-tick" x={x} y={geometry.bottom + 17}>
           {label}
         </text>
       ))}
       <g clipPath={`url(#${clip})`}>
-        <path className="diagnose-gap" opacity="0.4" d={buildTimeRangeBarsPath(frame, widest)} />
-        <path className="diagnose-gap" d={buildTimeRangeBarsPath(frame, gaps)} />
+        <path className="diagnose-gap" opacity="0.4" d={buildTimeRangeBarsPath(geometry, widest)} />
+        <path className="diagnose-gap" d={buildTimeRangeBarsPath(geometry, gaps)} />
         {headings.map(({ x, text }) => (
           <text key={x} className="diagnose-leader" x={x} y="14">
             {text}
           </text>
         ))}
         {bands}
-        <path className="diagnose-counted" d={buildTimeRangeBarsPath(frame, counted)} />
+        <path className="diagnose-counted" d={buildTimeRangeBarsPath(geometry, counted)} />
         {signs}
-        {layOutHeadings(frame, counted.filter(isWide), () => logsWindow.counted).map(({ x, text }) => (
-          <text key={x} className="diagnose-tick" x={x} y={(frame.bottom + 24) / 2}>
+        {layOutHeadings(geometry, counted.filter(isWide), () => logsWindow.counted).map(({ x, text }) => (
+          <text key={x} className="diagnose-tick" x={x} y={(geometry.bottom + 24) / 2}>
             {text}
           </text>
         ))}
-        {locateIdleLabels(frame, report, endUs).map(({ x, y, kind }) => (
+        {locateIdleLabels(geometry, report, endUs).map(({ x, y, kind }) => (
           <text key={`${x} ${y}`} className="diagnose-tick" x={x} y={y}>
             {kind === 'sealed' ? logsWindow.sealed : spacetime.paused}
           </text>
         ))}
-        {locateUnknownCutEnds(frame, report, endUs).map(({ x, y }) => (
+        {locateUnknownCutEnds(geometry, report, endUs).map(({ x, y }) => (
           <text
             key={`${x} ${y}`}
             className="diagnose-unknown-end"
-            x={Math.min(x + 6, frame.right - LABEL_WIDTH)}
+            x={Math.min(x + 6, geometry.right - LABEL_WIDTH)}
             y={y + 4.5}
           >
             {logsWindow.endUnknown}
@@ -226,8 +226,8 @@ export function LogDiagramSvg({
         </text>
       )}
       {report.servers.map(({ key, label, hasLog }, index) => (
-        <text key={key} className="diagnose-lane-name" y={getLaneY(frame, index + 1) + (hasLog ? 4 : -2)}>
-          {truncateMiddle(label, Math.floor((frame.left - 8) / LETTER_WIDTH_PX))}
+        <text key={key} className="diagnose-lane-name" y={getLaneY(geometry, index + 1) + (hasLog ? 4 : -2)}>
+          {truncateMiddle(label, Math.floor((geometry.left - 8) / LETTER_WIDTH_PX))}
           {!hasLog && (
             <tspan x="0" dy="13">
               {logsWindow.noLog}
@@ -250,16 +250,18 @@ function listCountedRanges({ findings, fromUs: startUs }: ClusterLogReport): Log
 
 /** Locates the labels of frozen and sealed servers, whose lanes look alike. Narrow intervals get none. */
 function locateIdleLabels(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   { servers, serverFaults, fromUs: startUs }: ClusterLogReport,
   endUs: number,
 ) {
   return serverFaults.flatMap(({ kind, server, fromUs, toUs }) => {
     if (kind !== 'frozen' && kind !== 'sealed') return [];
-    const from = Math.max(frame.left, timeToX(frame, fromUs - (startUs ?? 0)));
-    const to = Math.min(frame.right, timeToX(frame, toUs === null ? endUs : toUs - (startUs ?? 0)));
+    const from = Math.max(geometry.left, timeToX(geometry, fromUs - (startUs ?? 0)));
+    const to = Math.min(geometry.right, timeToX(geometry, toUs === null ? endUs : toUs - (startUs ?? 0)));
     if (to - from < LABEL_WIDTH / 2) return [];
-    return [{ kind, x: (from + to) / 2, y: getLaneY(frame, servers.findIndex(({ key }) => key === server) + 1) - 9 }];
+    return [
+      { kind, x: (from + to) / 2, y: getLaneY(geometry, servers.findIndex(({ key }) => key === server) + 1) - 9 },
+    ];
   });
 }
 
@@ -267,7 +269,7 @@ function locateIdleLabels(
  * Locates the ends of partitions that may have healed earlier than drawn. Partitions are drawn between adjacent lanes.
  */
 function locateUnknownCutEnds(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   { servers, serverFaults, fromUs }: ClusterLogReport,
   endUs: number,
 ) {
@@ -276,8 +278,8 @@ function locateUnknownCutEnds(
     if (kind !== 'cutOff' || isEndUnknown !== true) return [];
     const lane = laneByServer.get(server) ?? 0;
     const neighbours = peers.map((peer) => laneByServer.get(peer) ?? 0).filter((peer) => Math.abs(peer - lane) === 1);
-    const x = timeToX(frame, toUs === null ? endUs : toUs - (fromUs ?? 0));
-    return neighbours.map((peer) => ({ x, y: (getLaneY(frame, lane) + getLaneY(frame, peer)) / 2 }));
+    const x = timeToX(geometry, toUs === null ? endUs : toUs - (fromUs ?? 0));
+    return neighbours.map((peer) => ({ x, y: (getLaneY(geometry, lane) + getLaneY(geometry, peer)) / 2 }));
   });
   return ends.filter(({ x, y }, index) => ends.findIndex((end) => end.x === x && end.y === y) === index);
 }
@@ -287,18 +289,18 @@ const LABEL_WIDTH = 90;
 
 /** Positions the headings above time ranges. Of two that would overlap, the one earlier in the list is kept. */
 function layOutHeadings<T extends LogTimeRange>(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   ranges: readonly T[],
   getText: (range: T) => string,
 ) {
   const placed: { x: number; half: number; text: string }[] = [];
   for (const range of ranges) {
-    const from = Math.max(frame.left, timeToX(frame, range.fromUs));
-    const to = Math.min(frame.right, timeToX(frame, range.toUs));
+    const from = Math.max(geometry.left, timeToX(geometry, range.fromUs));
+    const to = Math.min(geometry.right, timeToX(geometry, range.toUs));
     if (to < from) continue;
     const text = getText(range);
     const half = ((text.length + 1) * LETTER_WIDTH_PX) / 2;
-    const x = clamp((from + to) / 2, frame.left + half, frame.right - half);
+    const x = clamp((from + to) / 2, geometry.left + half, geometry.right - half);
     if (placed.every((other) => Math.abs(other.x - x) >= other.half + half)) placed.push({ x, half, text });
   }
   return placed;

@@ -30,14 +30,14 @@ export function fitTimeWindowToRange(window: TimeWindow, { fromUs, toUs }: LogTi
  * Builds vertical bars for time ranges, each at least 2 px wide. They form a single SVG path, as there may be
  * thousands.
  */
-export function buildTimeRangeBarsPath(frame: SpaceTimeGeometry, ranges: readonly LogTimeRange[], top = 0): string {
-  const { left, right, bottom } = frame;
+export function buildTimeRangeBarsPath(geometry: SpaceTimeGeometry, ranges: readonly LogTimeRange[], top = 0): string {
+  const { left, right, bottom } = geometry;
   let path = '';
   let end = left;
   for (const { fromUs, toUs } of ranges) {
-    const from = Math.max(end, timeToX(frame, fromUs));
-    const to = Math.min(right, Math.max(from + 2, timeToX(frame, toUs)));
-    if (to <= from || timeToX(frame, toUs) < end) continue;
+    const from = Math.max(end, timeToX(geometry, fromUs));
+    const to = Math.min(right, Math.max(from + 2, timeToX(geometry, toUs)));
+    if (to <= from || timeToX(geometry, toUs) < end) continue;
     path += `M${from} ${top}H${to}V${bottom}H${from}Z`;
     end = to;
   }
@@ -53,10 +53,10 @@ const DAY_US = 86_400_000_000;
 
 /** Returns axis ticks at round wall-clock times. `startUs` is the Unix time at which the logs begin. */
 export function computeWallClockTicks(
-  frame: SpaceTimeGeometry,
+  geometry: SpaceTimeGeometry,
   startUs: number,
 ): { readonly x: number; readonly label: string }[] {
-  const { window, left, right } = frame;
+  const { window, left, right } = geometry;
   const fromUs = startUs + window.fromUs;
   const count = Math.max(2, Math.floor((right - left) / TICK_WIDTH));
   const times = utcTicks(new Date(fromUs / 1000), new Date((fromUs + window.spanUs) / 1000), count);
@@ -66,7 +66,7 @@ export function computeWallClockTicks(
   let freeX = -Infinity;
   return times.flatMap((time, index) => {
     const text = isoTimes[index] ?? '';
-    const x = timeToX(frame, time.getTime() * 1000 - startUs);
+    const x = timeToX(geometry, time.getTime() * 1000 - startUs);
     if (x < left + HALF_TICK_LABEL_WIDTH || x > right - HALF_TICK_LABEL_WIDTH || x < freeX) return [];
     freeX = x + (end - 11) * LETTER_WIDTH_PX;
     const isNewDay = window.spanUs > DAY_US / 2 && text.endsWith('T00:00:00.000Z');

@@ -32,9 +32,9 @@ export default function EventCard() {
 function PlayingCard() {
   const { card } = useFeatureTexts(getDebuggerTexts);
   return (
-    <Frame>
+    <Card>
       <p className="event-hint">{card.playing}</p>
-    </Frame>
+    </Card>
   );
 }
 
@@ -66,7 +66,7 @@ function PausedCard() {
   const outcome = hasOutcome(received, event) ? (told?.outcome ?? null) : null;
 
   return (
-    <Frame isViolation={violations.length > 0}>
+    <Card isViolation={violations.length > 0}>
       <header>
         <h2 data-quiet={outcome !== null || undefined}>{heading}</h2>
         <span className="event-number">{formatEventNumber(step, { texts, name })}</span>
@@ -88,7 +88,7 @@ function PausedCard() {
         {told?.effects.changes && <ChangesRow changes={told.effects.changes} />}
         {told !== null && <ConsequencesRow effects={told.effects} />}
       </dl>
-    </Frame>
+    </Card>
   );
 }
 
@@ -135,7 +135,7 @@ function useUntoldViolations(violations: readonly Violation[]): readonly Violati
   return hasHeadline && isReported ? violations.filter((violation) => violation !== latest) : violations;
 }
 
-function Frame({ isViolation = false, children }: { readonly isViolation?: boolean; readonly children: ReactNode }) {
+function Card({ isViolation = false, children }: { readonly isViolation?: boolean; readonly children: ReactNode }) {
   const { card } = useFeatureTexts(getDebuggerTexts);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.

@@ -44,7 +44,7 @@ export const FIGURE_BUILDERS = {
   ),
   diagram: withNotRaftWarning((subject) =>
     subject.name.isSmallProtocol === true
-      ? buildSpaceTimeFigure(subject, (frame, picture) => drawDiagramAccents({ ...subject, ...picture, frame }))
+      ? buildSpaceTimeFigure(subject, (geometry, picture) => drawDiagramAccents({ ...subject, ...picture, geometry }))
       : buildSpaceTimeFigure({ keptMessages: listKeptMessages(subject), ...subject }),
   ),
 };

@@ -3,8 +3,8 @@ import { Headline } from '#page/headline/headline.tsx';
 import { WhatIfActions } from '#page/headline/headline-actions.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { ErrorBoundary } from '#page/loading/error-boundary.tsx';
-import { FramedPicture } from '#page/shell/framed-picture.tsx';
 import { PaneRegion } from '#page/shell/panels.tsx';
+import { PictureColumn } from '#page/shell/picture-column.tsx';
 import { useAppState } from '#page/store/hooks.ts';
 import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
@@ -62,12 +62,12 @@ export function Preview({ entry }: { readonly entry: LectureEntry | undefined })
 const Picture = memo(function Picture() {
   const layout = useLayout();
   return (
-    <FramedPicture layout={layout}>
+    <PictureColumn layout={layout}>
       <PaneRegion slot={layout.main} isMain />
       {layout.beside.slice(0, 1).map((slot) => (
         <PaneRegion key={slot.active} slot={slot} />
       ))}
-    </FramedPicture>
+    </PictureColumn>
   );
 });
 

@@ -11,7 +11,7 @@ import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { describeFirstViolation } from '../describe/first-violation.ts';
 import { createEndingTimeline } from '../model/ending-timeline.ts';
 import { getWhyNotTexts } from '../texts/index.ts';
-import { AnswerFrame } from './answer-frame.tsx';
+import { AnswerCard } from './answer-card.tsx';
 import { EndingCards } from './ending-cards.tsx';
 import { SubjectHistory } from './question-history.tsx';
 
@@ -31,10 +31,10 @@ export function FateAnswer({ entry }: { readonly entry: EntryId }) {
   if (violation !== undefined) sentences.unshift(describeFirstViolation(violation, context));
 
   return (
-    <AnswerFrame title={texts.whyNot.questions.lose} sentences={sentences} isBusy={fate === null}>
+    <AnswerCard title={texts.whyNot.questions.lose} sentences={sentences} isBusy={fate === null}>
       {fate !== null && 'endings' in fate && <PlayableEndings endings={fate.endings} />}
       {fate !== null && !('endings' in fate) && <SubjectHistory subject={entry} />}
-    </AnswerFrame>
+    </AnswerCard>
   );
 }
 

@@ -13,7 +13,7 @@ import { describeWhyNotAnswer } from '../describe/why-answer.ts';
 import { diagnoseWhyNotAt } from '../model/finding.ts';
 import type { WhyNotForecast } from '../model/forecast.ts';
 import { getWhyNotTexts } from '../texts/index.ts';
-import { AnswerFrame } from './answer-frame.tsx';
+import { AnswerCard } from './answer-card.tsx';
 import { FateAnswer, PlayableEndings } from './endings.tsx';
 import { QuestionHistory } from './question-history.tsx';
 import { takeOffer } from './take-offer.ts';
@@ -29,7 +29,7 @@ export default function WhyNotPanel({ question }: { readonly question: PanelQues
   if (question.kind === 'lose') return <FateAnswer entry={question} />;
   if (question.kind === 'winners') return <WinnersAnswer />;
   if (!hasKnownHandlers(spec))
-    return <AnswerFrame title={whyNot.title} sentences={[whyNot.editedCode]} isBusy={false} />;
+    return <AnswerCard title={whyNot.title} sentences={[whyNot.editedCode]} isBusy={false} />;
   return <Explanation question={question} />;
 }
 
@@ -62,7 +62,7 @@ function Explanation({ question }: { readonly question: WhyNotQuestion }) {
   const isTriedInVain = isPastHelp && report?.helping.length === 0;
 
   return (
-    <AnswerFrame title={whyNot.title} sentences={sentences} isBusy={!outlook.isKnown && !isStopped}>
+    <AnswerCard title={whyNot.title} sentences={sentences} isBusy={!outlook.isKnown && !isStopped}>
       <Remedies offers={offers} />
       {fate !== null && 'endings' in fate && <PlayableEndings endings={fate.endings} />}
       {isPastHelp && <QuestionHistory question={question} />}
@@ -73,7 +73,7 @@ function Explanation({ question }: { readonly question: WhyNotQuestion }) {
       {present.conditions.length > 0 && (
         <ConditionList answer={present} outlook={outlook} offers={offers} timeline={timeline} step={step} />
       )}
-    </AnswerFrame>
+    </AnswerCard>
   );
 }
 

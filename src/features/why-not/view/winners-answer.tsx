@@ -6,7 +6,7 @@ import { describeRemark } from '#languages/script/describe/script.ts';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { getWhyNotTexts } from '../texts/index.ts';
-import { AnswerFrame } from './answer-frame.tsx';
+import { AnswerCard } from './answer-card.tsx';
 
 /** Says who can win an election, and why each other running server cannot, as a script would at this moment. */
 export function WinnersAnswer() {
@@ -27,10 +27,10 @@ export function WinnersAnswer() {
     .map((remarks) => describe(remarks).join(texts.betweenSentences));
 
   return (
-    <AnswerFrame title={texts.whyNot.questions.winners} sentences={describe(summary)} isBusy={false}>
+    <AnswerCard title={texts.whyNot.questions.winners} sentences={describe(summary)} isBusy={false}>
       {paragraphs.map((paragraph) => (
         <p key={paragraph}>{paragraph}</p>
       ))}
-    </AnswerFrame>
+    </AnswerCard>
   );
 }

@@ -19,8 +19,8 @@ export async function readScript(
 
   // A frame has no editor to show mistakes in, and a file with another ending may be a server's log.
   const mayBeOtherFile = source.kind === 'file' && !/\.raft$/i.test(source.name);
-  const isFrame = linkOptions.mode === 'embed';
-  if (problems.length > 0 && (mayBeOtherFile || isFrame)) return fail(problems.map(formatScenarioProblem).join('\n'));
+  const isEmbed = linkOptions.mode === 'embed';
+  if (problems.length > 0 && (mayBeOtherFile || isEmbed)) return fail(problems.map(formatScenarioProblem).join('\n'));
 
   const last = script?.lines.at(-1);
   // The caret starts at the line that stops the script.
@@ -31,5 +31,5 @@ export async function readScript(
   const step = last?.lastStep ?? 0;
   timeline.extendTo({ steps: step });
   const cursor = clampCursorToRun(timeline, { step, atUs: 0 });
-  return ok({ scenario, source, timeline, fields: { scriptDraft: isFrame ? null : text, chosenLine, cursor } });
+  return ok({ scenario, source, timeline, fields: { scriptDraft: isEmbed ? null : text, chosenLine, cursor } });
 }

@@ -17,11 +17,11 @@ export default function EmbedBar() {
   const { hasSwitch } = useLayout();
   const hasFocus = useSyncExternalStore(subscribeFocus, () => document.hasFocus());
   return (
-    <header className="frame-bar">
+    <header className="embed-bar">
       <div>
         <h1>{usePageTitle()}</h1>
         <NotRaftWarning />
-        {!hasFocus && <p className="frame-hint">{embed.clickForKeys}</p>}
+        {!hasFocus && <p className="embed-hint">{embed.clickForKeys}</p>}
       </div>
       {hasSwitch && <WorkspaceSwitch />}
       <OpenFullPageLink />

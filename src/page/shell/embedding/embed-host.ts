@@ -19,7 +19,7 @@ import { appStore, currentTimeline, isEmbedded, waitForSeekToFinish } from '../.
 interface HostCommand {
   readonly raftlight: 'open' | 'play' | 'pause' | 'seek' | 'act' | 'controls';
   readonly text?: unknown;
-  /** True for the frame's initial scenario. If that fails to open, the frame has nothing to show. */
+  /** True for the iframe's initial scenario. If that fails to open, the iframe has nothing to show. */
   readonly isFirst?: unknown;
   readonly step?: unknown;
   readonly ms?: unknown;

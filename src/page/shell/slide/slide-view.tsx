@@ -43,7 +43,7 @@ export function SlideView({ slide, aside, onFit }: SlideViewProps) {
   }, [slide.title, slide.text, slide.markdown, parser, frameSize, headSize.height, onFit]);
 
   return (
-    <div ref={frame} className="slide-frame">
+    <div ref={frame} className="slide-box">
       <article ref={page} className="slide-page">
         <div ref={head} className="slide-head">
           {slide.title !== '' && <h2>{slide.title}</h2>}

@@ -31,7 +31,7 @@ export async function* buildRunFromTrace(
   nth: number,
   scenario: Scenario,
 ): AsyncJob<TraceRun> {
-  const frames: TraceLineWithState[] = [];
+  const stateLines: TraceLineWithState[] = [];
   const first = cluster.names.map((_, place): TraceReplaySimulation['first'][number] => {
     return { server: restoreFromDisk(place + 1, createDurableState(NO_CONFIGURATION)), up: false };
   });
@@ -43,14 +43,14 @@ export async function* buildRunFromTrace(
     const { nth: here } = line.place;
     if (here < cluster.place.nth || here >= end) return here < end;
     if (here >= nth - CONTEXT_LINES) startUs = Math.min(startUs, line.atUs);
-    const isOpening = frames.length === 0 && (line.type === 'Started' || line.type === 'WriteCompleted');
+    const isOpening = stateLines.length === 0 && (line.type === 'Started' || line.type === 'WriteCompleted');
     if (here < nth - CONTEXT_LINES || isOpening) first[server.id - 1] = { server, up: line.type !== 'Crashed' };
-    else frames.push({ line, server });
+    else stateLines.push({ line, server });
     return true;
   });
 
   const marked = [nth, ...[...cluster.dangers, ...cluster.stalls].map(({ place }) => place.nth)];
-  const played = yield* buildTraceReplayEvents(frames, first, marked, startUs);
+  const played = yield* buildTraceReplayEvents(stateLines, first, marked, startUs);
   const timing = scenarioToSpec(scenario);
   const spec = {
     ...timing,
@@ -64,8 +64,8 @@ export async function* buildRunFromTrace(
   } satisfies ClusterSpec;
 
   const isPart = nth - CONTEXT_LINES > cluster.place.nth || end < cluster.place.nth + cluster.lines;
-  const from = (frames[0]?.line ?? cluster).place;
-  const to = (frames.at(-1)?.line ?? cluster).place;
+  const from = (stateLines[0]?.line ?? cluster).place;
+  const to = (stateLines.at(-1)?.line ?? cluster).place;
   return { spec, played, part: isPart ? { from, to } : null };
 }
 

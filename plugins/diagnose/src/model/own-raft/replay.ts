@@ -48,7 +48,7 @@ const SEND_WINDOW_US = 3_000;
  * count from `startUs`.
  */
 export function* buildTraceReplayEvents(
-  frames: readonly TraceLineWithState[],
+  stateLines: readonly TraceLineWithState[],
   first: TraceReplaySimulation['first'],
   marked: readonly number[],
   startUs: number,
@@ -99,7 +99,7 @@ export function* buildTraceReplayEvents(
     findMatchingFlights(from, to, message, request).push(flight);
   };
 
-  for (const [index, { line, server }] of frames.entries()) {
+  for (const [index, { line, server }] of stateLines.entries()) {
     if (index % TRACE_LINES_PER_SLICE === 0) yield;
     const { type, peer, message, request, answer } = line;
     const atUs = line.atUs - startUs;

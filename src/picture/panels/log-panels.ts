@@ -24,9 +24,9 @@ import type { LogsDrawing } from '../logs/table-types.ts';
 import { type Figure, type FigureMark, groupAt } from '../marks/mark.ts';
 import { createTableLayers } from '../moment-layers.ts';
 import { formatFigureTitle } from '../svg/title.ts';
-import type { FrameRenderer, ReachedFrame } from './types.ts';
+import type { PanelRenderer, ReachedPanel } from './types.ts';
 
-/** The frames of a figure of logs. They share one grid and one highlight, and count the same entries. */
+/** The panels of a figure of logs. They share one grid and one highlight, and count the same entries. */
 
 const UNBOUNDED: Size = { width: 4000, height: Infinity };
 const HEADER_HEIGHT = 20;
@@ -41,14 +41,14 @@ const COUNT_HEIGHT = 23;
 const COUNT_CELL_HEIGHT = 20;
 const COUNT_GAP = 7;
 
-export function createLogFrames(figure: FigureJson, frames: readonly ReachedFrame[]): FrameRenderer {
+export function createLogPanels(figure: FigureJson, panels: readonly ReachedPanel[]): PanelRenderer {
   const { columns, cells, entries = [] } = figure;
-  const worlds = frames.map(({ world }) => world);
+  const worlds = panels.map(({ world }) => world);
   const getLength = (world: World): number => Math.max(...listRaftStates(world).map(({ log }) => log.lastIndex));
   const fullestWorld = minBy(worlds, (world) => -getLength(world));
-  const counted = entries.flatMap(({ index, term }) => findCountedEntry(frames, index, term) ?? []);
+  const counted = entries.flatMap(({ index, term }) => findCountedEntry(panels, index, term) ?? []);
 
-  const drawTable = ({ json, input, view, world }: ReachedFrame, size: Size): LogsDrawing => {
+  const drawTable = ({ json, input, view, world }: ReachedPanel, size: Size): LogsDrawing => {
     const { history, comparison, ranges } = createTableLayers({ ...view, trail: NO_TRAIL }, input);
     const options = {
       ...input,
@@ -74,32 +74,32 @@ export function createLogFrames(figure: FigureJson, frames: readonly ReachedFram
   };
 
   // A comparison and the connector of a repeated command stand below the logs.
-  const getNotesHeight = ({ json }: ReachedFrame): number =>
+  const getNotesHeight = ({ json }: ReachedPanel): number =>
     json.focus?.compare !== undefined || columns?.includes('sessions') === true ? COUNT_LINE_HEIGHT + 2 : COUNT_GAP;
-  const notesHeights = frames.map(getNotesHeight);
+  const notesHeights = panels.map(getNotesHeight);
   const notesHeight = Math.max(COUNT_GAP, ...notesHeights);
-  const meanNotesHeight = notesHeights.reduce((total, each) => total + each, 0) / frames.length;
+  const meanNotesHeight = notesHeights.reduce((total, each) => total + each, 0) / panels.length;
   const countsHeight = counted.length * COUNT_HEIGHT;
 
-  const draw = (frame: ReachedFrame, { width, height }: Size, isStacked = false): Figure => {
-    const { input } = frame;
-    // Stacked frames need not line up, so the height of the notes that some of them lack goes to the rows of all.
+  const draw = (panel: ReachedPanel, { width, height }: Size, isStacked = false): Figure => {
+    const { input } = panel;
+    // Stacked panels need not line up, so the height of the notes that some of them lack goes to the rows of all.
     const reserved = isStacked ? meanNotesHeight : notesHeight;
     // The table always keeps a line below its rows.
-    const table = drawTable(frame, { width, height: height - countsHeight - reserved + COUNT_LINE_HEIGHT });
-    const top = table.grid.bottom + (isStacked ? getNotesHeight(frame) : notesHeight);
-    const counts = counted.map((entry, line) => drawCount(entry, frame, top + line * COUNT_HEIGHT));
+    const table = drawTable(panel, { width, height: height - countsHeight - reserved + COUNT_LINE_HEIGHT });
+    const top = table.grid.bottom + (isStacked ? getNotesHeight(panel) : notesHeight);
+    const counts = counted.map((entry, line) => drawCount(entry, panel, top + line * COUNT_HEIGHT));
 
     return describeHistory({
       title: formatFigureTitle(input.texts.logs.grid, input),
-      description: [...describeRows(table, frame), ...counts.map(({ label }) => label)].join('; '),
+      description: [...describeRows(table, panel), ...counts.map(({ label }) => label)].join('; '),
       width: Math.min(width, Math.max(table.grid.width, ...counts.map((count) => count.width))),
       height: top + countsHeight,
       marks: [...flattenLogsDrawing(table), ...counts.map(({ mark }) => mark)],
     });
   };
 
-  const tables = frames.map((frame) => drawTable(frame, UNBOUNDED));
+  const tables = panels.map((panel) => drawTable(panel, UNBOUNDED));
   const rows = Math.max(0, ...tables.map((table) => table.rows.length));
   const getHeight = (rowHeight: number): number => HEADER_HEIGHT + rows * rowHeight + notesHeight + countsHeight;
   const getWidth = (form: keyof typeof CELL_PADDINGS): number => measureWidth(tables, form);
@@ -132,13 +132,13 @@ interface CountedEntry {
   readonly term: number;
   readonly command: string;
   readonly isConfiguration: boolean;
-  /** The server whose voters are counted in every frame, as it is in the first frame that has the entry. */
+  /** The server whose voters are counted in every panel, as it is in the first panel that has the entry. */
   readonly counter: Server;
 }
 
-/** Looks in all frames, since one of them may have lost the entry. Undefined without a term, or if none has it. */
-function findCountedEntry(frames: readonly ReachedFrame[], index: number, term?: number): CountedEntry | undefined {
-  for (const { world, input } of frames) {
+/** Looks in all panels, since one of them may have lost the entry. Undefined without a term, or if none has it. */
+function findCountedEntry(panels: readonly ReachedPanel[], index: number, term?: number): CountedEntry | undefined {
+  for (const { world, input } of panels) {
     const copies = listRaftStates(world).map(({ log }) => log.entryAt(index));
     const entry = copies.find((copy) => copy !== undefined && copy.term === term);
     const counter = findNewestLeaderRow(listLogRows(world))?.member.raft;
@@ -151,7 +151,7 @@ function findCountedEntry(frames: readonly ReachedFrame[], index: number, term?:
 }
 
 /** Draws a line with the entry's cell, the number of its copies, and a lock if it is committed. */
-function drawCount(entry: CountedEntry, { input: { timeline, texts }, world }: ReachedFrame, y: number) {
+function drawCount(entry: CountedEntry, { input: { timeline, texts }, world }: ReachedPanel, y: number) {
   const { index, term, command, counter } = entry;
   const isCommitted =
     findCommittedTerm(timeline.commitments.getActualCommitPoint(timeline.spec, world), index) === term;
@@ -170,7 +170,7 @@ function drawCount(entry: CountedEntry, { input: { timeline, texts }, world }: R
   ];
   return {
     mark: groupAt({ x: 1, y }, marks, {
-      className: 'frame-count',
+      className: 'panel-count',
       meaning: { kind: 'storedCount', index, term, value: count },
     }),
     width: textX + estimateTextWidth(text, FontSize.label),
@@ -178,7 +178,7 @@ function drawCount(entry: CountedEntry, { input: { timeline, texts }, world }: R
   };
 }
 
-function describeRows({ rows }: LogsDrawing, { input: { name, texts } }: ReachedFrame): string[] {
+function describeRows({ rows }: LogsDrawing, { input: { name, texts } }: ReachedPanel): string[] {
   return rows.map((row) => {
     const { currentTerm, log } = row.member.raft;
     const head = texts.logs.row(name(row.address), formatRole(row, texts), currentTerm, log.lastIndex);

@@ -53,7 +53,7 @@ export function showPreview(content: PreviewContent): void {
   preview.id = 'preview';
   preview.lang = content.language;
   preview.inert = true;
-  preview.innerHTML = renderFrame(content, readHeadline(notice, content.language), viewport, hasTable);
+  preview.innerHTML = renderPreview(content, readHeadline(notice, content.language), viewport, hasTable);
   notice.before(preview);
 
   try {
@@ -80,7 +80,7 @@ function dividePicture(
   preview: HTMLElement,
   { preferredSizes, notes, rows, stage, requestDemand }: PreviewContent,
 ): void {
-  const picture = preview.querySelector<HTMLElement>('.frame-picture');
+  const picture = preview.querySelector<HTMLElement>('.picture-column');
   if (picture === null) return;
 
   const space = measure(picture);
@@ -105,15 +105,15 @@ function fillRegions(preview: HTMLElement, { drawRing, drawTable }: PreviewConte
   if (ring !== null && ringRegion !== null) ring.innerHTML = drawRing(ringRegion);
 }
 
-function renderFrame(content: PreviewContent, headline: string, viewport: Viewport, hasTable: boolean): string {
+function renderPreview(content: PreviewContent, headline: string, viewport: Viewport, hasTable: boolean): string {
   const { screen, isSpacious } = viewport;
-  const isFramed = isSpacious && content.preferredSizes !== null;
+  const hasTwoColumns = isSpacious && content.preferredSizes !== null;
   const head = `<div class="live-head"><div class="headline" data-kind="row">
     <p class="headline-main">${escapeHtml(headline)}</p>
     <p class="headline-below">${escapeHtml(content.summary)}</p>
   </div></div>`;
   const parts = { head, ring: renderRegion('cluster'), table: hasTable ? renderRegion('logs') : '', screen };
-  const withoutNotes = isFramed ? renderFramed(parts) : renderStacked(content, parts);
+  const withoutNotes = hasTwoColumns ? renderTwoColumns(parts) : renderStacked(content, parts);
   const hasReaderBar = content.isReader && !isLargeScreen(screen);
 
   return `<div class="shell shell-app">
@@ -128,7 +128,7 @@ function renderRegion(name: string): string {
   return `<div class="region region-${name}"><div class="region-content"></div></div>`;
 }
 
-interface FrameParts {
+interface PreviewParts {
   readonly head: string;
   readonly ring: string;
   /** Empty if the ring stands alone. */
@@ -137,7 +137,7 @@ interface FrameParts {
 }
 
 /** Mirrors `StackedRun` in shell/live-picture.tsx. */
-function renderStacked({ rows, stage }: PreviewContent, { head, ring, table, screen }: FrameParts): string {
+function renderStacked({ rows, stage }: PreviewContent, { head, ring, table, screen }: PreviewParts): string {
   const attributes = ['data-main="cluster"', 'data-headline'];
   attributes.push(table === '' ? 'data-slots="0"' : 'data-slots="1" data-beside="logs"');
   if (stage !== null) attributes.push(`data-subject="${stage.subject}"`);
@@ -157,20 +157,20 @@ function renderStacked({ rows, stage }: PreviewContent, { head, ring, table, scr
   </div>`;
 }
 
-/** Mirrors `FramedRun`. */
-function renderFramed({ head, ring, table, screen }: FrameParts): string {
-  return `<div class="live live-${screen} frame" data-one-frame>
+/** Mirrors `TwoColumnRun`. */
+function renderTwoColumns({ head, ring, table, screen }: PreviewParts): string {
+  return `<div class="live live-${screen} two-columns" data-one-arrangement>
     <div class="pane picture-pane"></div>
     <div class="reading-column">${head}</div>
-    <div class="frame-picture">${ring}${table}</div>
+    <div class="picture-column">${ring}${table}</div>
     <div class="live-foot"></div>
   </div>`;
 }
 
 /** Mirrors `ReaderWords`. */
-function renderReader(notes: PreviewNotes, { ring, table, screen }: FrameParts): string {
+function renderReader(notes: PreviewNotes, { ring, table, screen }: PreviewParts): string {
   const words = isLargeScreen(screen) ? renderNoteColumn(notes) : renderNoteStack(notes);
-  return `<div class="live live-${screen} frame" data-column="notes">
+  return `<div class="live live-${screen} two-columns" data-column="notes">
     <div class="pane picture-pane"></div>
     ${words}
     ${renderFitted(ring, table)}
@@ -180,7 +180,7 @@ function renderReader(notes: PreviewNotes, { ring, table, screen }: FrameParts):
 
 /** Mirrors `FittedPicture`. */
 function renderFitted(ring: string, table: string): string {
-  return `<div class="frame-picture fitted-picture">${ring}${table}</div>`;
+  return `<div class="picture-column fitted-picture">${ring}${table}</div>`;
 }
 
 function renderNoteText(text: string): string {

@@ -7,7 +7,7 @@ import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { getWorldAtCursor, useAppStateShallow } from '../store/hooks.ts';
 import type { AppState } from '../store/types.ts';
-import { countTableRows } from './framed-picture.tsx';
+import { countTableRows } from './picture-column.tsx';
 
 /** Everything by which the style sheets arrange a run. They read these attributes, and never inspect its content. */
 
@@ -26,17 +26,17 @@ function selectContent(state: AppState) {
   };
 }
 
-export function useFrameAttributes(layout: Layout, isFramed: boolean) {
+export function useLayoutAttributes(layout: Layout, hasTwoColumns: boolean) {
   const { screen, stage, main, beside, tabs, verdicts } = layout;
   const { rows, ...content } = useAppStateShallow(selectContent);
   const shared = { ...content, 'data-card': layout.card };
 
-  if (isFramed)
+  if (hasTwoColumns)
     return {
       ...shared,
-      className: `live live-${screen} frame`,
+      className: `live live-${screen} two-columns`,
       'data-column': layout.column,
-      'data-one-frame': layout.isOneFrame || undefined,
+      'data-one-arrangement': layout.hasOneArrangement || undefined,
       'data-one-pane': tabs?.panes.includes('cluster') === true || undefined,
     };
 

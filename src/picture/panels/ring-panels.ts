@@ -7,7 +7,7 @@ import { buildHostFigure } from '../cluster/hosts.ts';
 import type { Size } from '../layout/point.ts';
 import type { Figure } from '../marks/mark.ts';
 import { createRingLayer } from '../moment-layers.ts';
-import type { FrameRenderer, ReachedFrame } from './types.ts';
+import type { PanelRenderer, ReachedPanel } from './types.ts';
 
 const MIN_SIZE: Size = { width: 200, height: 140 };
 const LOW_SIZE: Size = { width: 360, height: 320 };
@@ -15,14 +15,14 @@ const TALL_SIZE: Size = { width: 270, height: 360 };
 /** A taller ring would only move its servers apart. */
 const MAX_HEIGHT_PER_WIDTH = 1.25;
 
-export function createRingFrames(
-  frames: readonly ReachedFrame[],
+export function createRingPanels(
+  panels: readonly ReachedPanel[],
   localize: (text: TranslatedTextJson) => string,
-): FrameRenderer {
-  const lastWorld = frames.at(-1)?.world;
+): PanelRenderer {
+  const lastWorld = panels.at(-1)?.world;
   const idleClients = lastWorld === undefined ? [] : listIdleClients(lastWorld);
 
-  const draw = ({ json, input, view, world }: ReachedFrame, { width, height }: Size): Figure => {
+  const draw = ({ json, input, view, world }: ReachedPanel, { width, height }: Size): Figure => {
     const size = { width, height: Math.min(height, width * MAX_HEIGHT_PER_WIDTH) };
     const majorities = (json.focus?.majorities ?? []).map(({ servers, label }) => ({
       servers: servers.map(parseAddressOrThrow),

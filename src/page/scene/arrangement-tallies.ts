@@ -6,18 +6,18 @@ import type { Topic } from '#story/moment/subject.ts';
 import type { SceneSurvey } from './survey-scene.ts';
 
 /** The part of a scene during which its layout holds. */
-interface SceneFrame {
+interface SceneArrangement {
   /** The stop whose question is displayed, or -1. */
   readonly questionIndex: number;
   /** Whether the layout holds for the whole scene. */
-  readonly isOneFrame: boolean;
+  readonly hasOneArrangement: boolean;
 }
 
-/** Returns the most columns of seats that the table has at any stop of a frame. */
-export function countFrameTallyColumns(
+/** Returns the most columns of seats that the table has at any stop of an arrangement. */
+export function countArrangementTallyColumns(
   { run, stops, positions }: SceneSurvey,
   view: Scenario['view'],
-  { questionIndex, isOneFrame }: SceneFrame,
+  { questionIndex, hasOneArrangement }: SceneArrangement,
 ): number {
   const countAt = (step: number | undefined, outcomes: boolean, topic?: Topic): number => {
     if (step === undefined) return 0;
@@ -28,15 +28,15 @@ export function countFrameTallyColumns(
     );
   };
 
-  const frameEnd = positions[questionIndex]?.decided?.step ?? Infinity;
+  const arrangementEnd = positions[questionIndex]?.decided?.step ?? Infinity;
   const counts = stops.flatMap((stop, index) => {
     const { asked, decided } = positions[index] ?? {};
-    if (isOneFrame ? stop.question !== undefined : index === questionIndex)
+    if (hasOneArrangement ? stop.question !== undefined : index === questionIndex)
       return [countAt(asked?.step, true), countAt(decided?.step, false, { kind: 'answer', stop })];
 
     const step = asked?.step ?? Infinity;
-    const isInFrame = index > questionIndex && step < frameEnd;
-    return isInFrame && stop.question === undefined ? countAt(step, false, { kind: 'stop', stop }) : [];
+    const isInArrangement = index > questionIndex && step < arrangementEnd;
+    return isInArrangement && stop.question === undefined ? countAt(step, false, { kind: 'stop', stop }) : [];
   });
   return Math.max(0, ...counts);
 }

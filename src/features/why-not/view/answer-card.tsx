@@ -13,7 +13,7 @@ interface Props {
 }
 
 /** Shows a short answer above whatever supports it. */
-export function AnswerFrame({ title, sentences, isBusy, children }: Props) {
+export function AnswerCard({ title, sentences, isBusy, children }: Props) {
   const { whyNot, betweenSentences } = useFeatureTexts(getWhyNotTexts);
   const heading = useRef<HTMLHeadingElement>(null);
 

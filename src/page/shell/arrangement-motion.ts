@@ -5,9 +5,9 @@ import { remeasureElements } from '../hooks/use-size.ts';
 import type { SceneSurvey } from '../scene/survey-scene.ts';
 
 /** The parts that glide, in groups from the outside in. Cells make up for what their table's move leaves over. */
-const GLIDING_PARTS = ['.log-frame, [data-host]', '[data-entry]'];
-/** These are drawn for the new frame, and appear as the others arrive. */
-const FADING_PARTS = '[data-at-seats], .region-content:not(:has(.log-frame, [data-host])), .log-answer';
+const GLIDING_PARTS = ['.log-box, [data-host]', '[data-entry]'];
+/** These are drawn for the new arrangement, and appear as the others arrive. */
+const FADING_PARTS = '[data-at-seats], .region-content:not(:has(.log-box, [data-host])), .log-answer';
 
 type Part = HTMLElement | SVGGElement;
 type Boxes = ReadonlyMap<string, DOMRect>;
@@ -49,20 +49,20 @@ interface Props {
   readonly root: RefObject<HTMLElement | null>;
   readonly scene: SceneSurvey | null;
   /** A key for what decides the picture's place: the words around it or, if those keep their column, its panes. */
-  readonly frame: string | number;
+  readonly arrangement: string | number;
 }
 
 /**
- * Eases the picture into its new place when its frame changes, as at a question. The style sheets decide on both
+ * Eases the picture into its new place when its arrangement changes, as at a question. The style sheets decide on both
  * places, so they are measured. Only a class component can do that right before React changes the DOM.
  */
-export class FrameMotion extends Component<Props> {
+export class ArrangementMotion extends Component<Props> {
   private readonly easer = new Easer();
 
   override getSnapshotBeforeUpdate(before: Props): Boxes | null {
-    const { root, scene, frame } = this.props;
-    const isReframed = scene !== null && scene === before.scene && frame !== before.frame;
-    if (root.current === null || !isReframed || !shouldEase()) return null;
+    const { root, scene, arrangement } = this.props;
+    const isRearranged = scene !== null && scene === before.scene && arrangement !== before.arrangement;
+    if (root.current === null || !isRearranged || !shouldEase()) return null;
     return new Map(listParts(root.current, GLIDING_PARTS.join()).map((part) => [identify(part), measure(part)]));
   }
 

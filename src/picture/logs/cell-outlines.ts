@@ -8,7 +8,7 @@ import type { LogRowData } from './log-facts.ts';
 import { getColumnEndX, getRowTopY, type LogGrid } from './log-grid.ts';
 import { outlineCells } from './table-note.ts';
 
-/** Draws the frames around cells of the server table. */
+/** Draws the outlines around cells of the server table. */
 
 const OCTAGON_SCALE = 0.86;
 const OCTAGON_RADIUS = 9;
@@ -26,11 +26,11 @@ interface Table {
   readonly broken?: readonly Violation[];
 }
 
-export function drawCellFrame({ grid, rows }: Table, address: number, index: number, look: ShapeStyle): FigureMark[] {
+export function drawCellOutline({ grid, rows }: Table, address: number, index: number, look: ShapeStyle): FigureMark[] {
   const row = rows.findIndex((rowData) => rowData.address === address);
   if (row < 0 || index < grid.first || index > grid.last) return [];
 
-  // A snapshot stands for its last entry. A frame around that column alone would cut through the card's text.
+  // A snapshot stands for its last entry. An outline around that column alone would cut through the card's text.
   const first = rows[row]?.member.raft.log.baseIndex === index ? grid.first : index;
   return [{ ...outlineCells(grid, row, first, index), ...look }];
 }
@@ -53,7 +53,7 @@ export function isAboutCommitIndex({ invariant }: Violation): boolean {
   return invariant === 'commitIndexOrder';
 }
 
-/** Frames a server's commitIndex or, in a table without that column, the bar that stands for it. */
+/** Outlines a server's commitIndex or, in a table without that column, the bar that stands for it. */
 function drawCommitIndexViolation({ grid, rows }: Table, server: number): FigureMark[] {
   const row = rows.findIndex(({ address }) => address === server);
   const commitIndex = rows[row]?.member.raft.commitIndex;
@@ -61,7 +61,7 @@ function drawCommitIndexViolation({ grid, rows }: Table, server: number): Figure
 
   const barX = getColumnEndX(grid, clamp(commitIndex, grid.first - 1, grid.last));
   const { x, width } = grid.sideColumns.find(({ id }) => id === 'commitIndex') ?? { x: barX - 4, width: 8 };
-  const inset = Math.max(0, (width - MAX_VALUE_FRAME_WIDTH) / 2);
+  const inset = Math.max(0, (width - MAX_VALUE_OUTLINE_WIDTH) / 2);
   const box = { x: x + inset, y: getRowTopY(grid, row) + 1, width: width - 2 * inset, height: grid.rowHeight - 2 };
   return [
     { kind: 'rect', ...box, radius: 5, stroke: 'violation', thickness: 2, className: 'broken-value' },
@@ -69,7 +69,7 @@ function drawCommitIndexViolation({ grid, rows }: Table, server: number): Figure
   ];
 }
 
-const MAX_VALUE_FRAME_WIDTH = 36;
+const MAX_VALUE_OUTLINE_WIDTH = 36;
 
 /** Marks the entries or values involved in an invariant violation. The octagon conveys this without relying on colour. */
 export function drawViolations(table: Table, drawnRows: readonly RowWithCells[]): FigureMark[] {
@@ -79,11 +79,11 @@ export function drawViolations(table: Table, drawnRows: readonly RowWithCells[])
 
     return table.rows.flatMap(({ address, member }, row): FigureMark[] => {
       if (!servers.includes(address) || member.raft.log.entryAt(index) === undefined) return [];
-      const frame = drawCellFrame(table, address, index, { stroke: 'violation', className: 'broken-cell' });
+      const outline = drawCellOutline(table, address, index, { stroke: 'violation', className: 'broken-cell' });
       const octagons = placeCellSigns(table.grid, drawnRows, row, [index], OCTAGON_RADIUS).map(({ x, y, scale }) =>
         groupAt({ x, y }, VIOLATION_OCTAGON.marks, { scale: OCTAGON_SCALE * scale }),
       );
-      return [...frame, ...octagons];
+      return [...outline, ...octagons];
     });
   });
 }

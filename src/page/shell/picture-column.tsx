@@ -1,4 +1,4 @@
-import './frame.css';
+import './two-columns.css';
 import { type CSSProperties, type ReactNode, useLayoutEffect, useState } from 'react';
 import type { World } from '#engine/cluster/types.ts';
 import { takesPart } from '#engine/protocols/process-state.ts';
@@ -14,8 +14,8 @@ export function countTableRows(world: World): number {
   return processes.length > 0 ? processes.length : listLogRows(world).length;
 }
 
-/** The right side of the frame. `children` are the layout's one or two panes, which share it. */
-export function FramedPicture({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
+/** The right side of the arrangement. `children` are the layout's one or two panes, which share it. */
+export function PictureColumn({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
   const { main, beside } = layout;
   const [box, space] = useElementSize<HTMLDivElement>();
   // A scene counts its rows once, so that a server that joins does not rearrange the panes.
@@ -33,7 +33,7 @@ export function FramedPicture({ layout, children }: { readonly layout: Layout; r
   return (
     <div
       ref={box}
-      className="frame-picture"
+      className="picture-column"
       data-direction={direction}
       style={{ '--share': `${100 * share}%` } as CSSProperties}
     >
