@@ -20,7 +20,8 @@ import { finishPendingEdit, followCaret, hasPendingEdit, scheduleEdit } from '#l
 import { useElementSize } from '#page/hooks/use-size.ts';
 import { findChange, saveScript } from '#page/store/saved-work.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
-import { appStore, isPresentationMode } from '#page/store/store.ts';
+import { isPresentationMode } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { type Annotations, annotate, annotationField, hasAnnotations } from './decorations.ts';
 import { listCompletions } from './model/completion.ts';

@@ -12,7 +12,7 @@ import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { getFeatures } from '#page/store/feature.ts';
 import { useAppState, useAppStateShallow, useCurrentTimeline } from '#page/store/hooks.ts';
 import { withProgressBar } from '#page/store/resource-loading.ts';
-import { currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { whileBusy } from '#scheduler/busy.ts';
 import { delay, runJob } from '#scheduler/run-job.ts';

@@ -8,7 +8,8 @@ import { getSceneDiagram, getTimestampMode } from '#page/scene/diagram-options.t
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { getTopic } from '#page/scene/narration.ts';
 import { getDisplayedQuestion } from '#page/scene/quiz.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts, useSceneTextLocalizer } from '#page/store/texts.ts';
 import type { PaneId } from '#page/store/view/pane-choice.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';

@@ -10,7 +10,7 @@ import { createTimeline } from '#page/store/new-place.ts';
 import { STEPS_PER_BUDGET_CHECK } from '#page/store/playback/playhead.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { getStopSelection, isStopKept } from '#page/store/scene/stop-selection.ts';
-import { currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
 import type { PageTextContext } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { listKnownPeers } from '#picture/cluster/connections.ts';

@@ -3,9 +3,9 @@ import { createOwnSceneId, estimateMinutes, listScenarioStops } from '#page/scen
 import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { getBranchScenario } from '#page/store/branches/branching.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
-import { getCurrentRun } from '#page/store/current-run.ts';
+import { getCurrentBranch, getCurrentRun } from '#page/store/current-run.ts';
 import { getStopSelection } from '#page/store/scene/stop-selection.ts';
-import { appStore, currentBranch } from '#page/store/store.ts';
+import { appStore } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { type PlaylistItem, withSelection } from '#scenario/library/playlist.ts';
@@ -20,7 +20,7 @@ function getOpenScene(state: AppState): PlaylistItem {
   if (source.kind === 'slide') return { slide: source.slide };
   if (source.kind === 'scene') return withSelection({ id: source.id, variant: source.variant }, selection);
 
-  const branch = original ?? currentBranch(state);
+  const branch = original ?? getCurrentBranch(state);
   const run = toScenarioWithActions(getBranchScenario(state, branch), branch.timeline);
   const scenario = canonicalScenario({ title: getPicturesTexts(state.language).figures.course.untitled, ...run });
   const own = { minutes: estimateMinutes(listScenarioStops(scenario)), scenario };

@@ -4,11 +4,11 @@ import { isClient } from '#engine/simulation/types.ts';
 import { findActionRefusal } from '#page/commands/action-command.ts';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
 import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '#page/store/command.ts';
-import { getCurrentRun } from '#page/store/current-run.ts';
+import { getCurrentBranch, getCurrentRun } from '#page/store/current-run.ts';
 import type { Feature } from '#page/store/feature.ts';
 import { findLatestViolation, getWorldAtCursor, useAppState } from '#page/store/hooks.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
-import { currentBranch, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
 import type { AppState } from '#page/store/types.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import type { FaultOutcome } from './model/random-faults.ts';
@@ -61,7 +61,7 @@ function createFaultsCommand(context: CommandContext): UiCommand {
 
 /** A reload brings a what-if of random faults back without the code that ends it. */
 function useRandomFaultsCode(): void {
-  const isNeeded = useAppState((state) => currentBranch(state).faultOutcome !== undefined);
+  const isNeeded = useAppState((state) => getCurrentBranch(state).faultOutcome !== undefined);
   useEffect(() => {
     if (isNeeded) void loadWithRetry('rest', randomFaults.load);
   }, [isNeeded]);

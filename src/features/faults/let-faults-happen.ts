@@ -1,9 +1,11 @@
 import { reportLeftOutActions } from '#page/commands/left-out-actions.ts';
 import { withNewBranch } from '#page/store/branches/branching.ts';
+import { getCurrentBranch } from '#page/store/current-run.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { clampCursorToRun } from '#page/store/playback/playhead.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
-import { appStore, currentBranch, currentTimeline, keepEditedScene } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore, keepEditedScene } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { findAdjacentRowStep } from '#story/navigation.ts';
 import { planRandomFaults } from './model/random-faults.ts';
@@ -36,7 +38,7 @@ export function letFaultsHappen(): void {
 
 // Playback that the user pauses and resumes still stops at the end.
 watchStore(appStore, (state) => {
-  const end = currentBranch(state).faultOutcome?.end;
+  const end = getCurrentBranch(state).faultOutcome?.end;
   if (end !== undefined && state.playing && state.playUntil === null && state.cursor.step < end.step)
     schedulePause(end);
 });
@@ -44,7 +46,7 @@ watchStore(appStore, (state) => {
 /** The end is no row of the story, so → would pass it. Goes there and returns true if no row comes first. */
 export function stepToOutcome(): boolean {
   const { step } = appStore.playhead.settle();
-  const { faultOutcome: outcome, timeline } = currentBranch(appStore.getState());
+  const { faultOutcome: outcome, timeline } = getCurrentBranch(appStore.getState());
   if (outcome === undefined || step >= outcome.end.step) return false;
   if ((findAdjacentRowStep(timeline, step, 1) ?? Infinity) <= outcome.end.step) return false;
 

@@ -6,7 +6,8 @@ import { useJob } from '#page/hooks/use-job.ts';
 import { findSettingsRefusal } from '#page/store/code-refusals.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import {

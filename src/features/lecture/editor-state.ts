@@ -1,6 +1,7 @@
 import { getCurrentRun, isShownToOthers } from '#page/store/current-run.ts';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import type { AppState, ScenarioOrigin } from '#page/store/types.ts';
 import { isDebuggerShown } from '#page/store/view/pane-choice.ts';
 import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';

@@ -2,7 +2,8 @@ import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts'
 import { watchStore } from '#page/store/page-store.ts';
 import { savedScenes, savePiece } from '#page/store/saved-work.ts';
 import { hasSceneWork } from '#page/store/scene/edited-scene.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { getStops } from '#scenario/types.ts';
 

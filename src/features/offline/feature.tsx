@@ -1,6 +1,6 @@
 import { createCommand } from '#page/store/command.ts';
 import type { Feature } from '#page/store/feature.ts';
-import { isEmbedded } from '#page/store/store.ts';
+import { isEmbedded } from '#page/store/selectors.ts';
 import { getOfflineLabels } from './texts/labels.ts';
 
 /** Where the browser asks to save data, the service worker does not install until the user runs this command. */

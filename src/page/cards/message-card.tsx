@@ -18,7 +18,8 @@ import { type CommandContext, createCommandContext, hasKey, isEnabled, type UiCo
 import { isShownToOthers } from '../store/current-run.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { withLoadError } from '../store/resource-loading.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { cancelMenu, closeMenu, pinPreview } from '../store/view/open-menu.ts';
 import type { MenuRequest, MenuTarget } from '../store/view/view-types.ts';
 import { Card } from './card.tsx';

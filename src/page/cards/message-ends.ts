@@ -7,7 +7,9 @@ import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { simulateAhead } from '#timeline/playback/look-ahead.ts';
 import { openPane } from '../layout/panes.ts';
 import { getLayout } from '../layout/use-layout.ts';
-import { appStore, currentTimeline, findSteppingLimit } from '../store/store.ts';
+import { findSteppingLimit } from '../store/playback/stepping.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { jumpToStep } from '../store/view/view-actions.ts';
 import type { JumpSubject } from '../store/view/view-types.ts';
 

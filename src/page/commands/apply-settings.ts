@@ -7,7 +7,8 @@ import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { openVariant } from '../store/branches/variants.ts';
 import { findSettingsRefusal } from '../store/code-refusals.ts';
 import { getCurrentRun, isShownToOthers } from '../store/current-run.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { listChangedSettings } from './settings-form.ts';
 

@@ -7,8 +7,10 @@ import { findStopAtOrBeforeCursor, isAtSceneEnd, stepByStop } from '../scene/pre
 import { withScriptRuntime } from '../script/open.ts';
 import { canLeaveExample, getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
+import { isFollowing } from '../store/playback/stepping.ts';
 import { getSteppedLine } from '../store/script/script.ts';
-import { appStore, isEmbedded, isFollowing, seekToCursor } from '../store/store.ts';
+import { isEmbedded } from '../store/selectors.ts';
+import { appStore, seekToCursor } from '../store/store.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 
 /** The keys that move through a run: the arrows, R, and the playback bar's buttons. */

@@ -6,7 +6,7 @@ import { listRemovedServers } from '#timeline/removed-servers.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { createActionCommand, findActionRefusal } from './action-command.ts';
 import { createSendCommand, listLeaders, pickLeader } from './client-commands.ts';

@@ -3,7 +3,7 @@ import type { Address } from '#engine/simulation/types.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { listRemovedServers } from '#timeline/removed-servers.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { clearCommandDraft } from '../store/view/view-actions.ts';
 import type { ActionMenuName } from '../store/view/view-types.ts';

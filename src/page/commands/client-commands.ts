@@ -13,7 +13,8 @@ import type { Log } from '#raft/log.ts';
 import type { Scenario } from '#scenario/types.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import type { Selection } from '../store/view/view-types.ts';
 import { createActionCommand } from './action-command.ts';
 

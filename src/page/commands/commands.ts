@@ -14,7 +14,8 @@ import { type CommandContext, createCommand, isEnabled, type UiCommand, withOpti
 import { getFeatures } from '../store/feature.ts';
 import { formatPlaybackSpeed, getFixedSpeed, PLAYBACK_SPEEDS } from '../store/playback/playback-speed.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
-import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../store/store.ts';
+import { currentTimeline, isEmbedded, isPresentationMode } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { isSelection, openCommandHistory } from '../store/view/open-menu.ts';
 import { hideWhyNotAnswer } from '../store/view/view-actions.ts';

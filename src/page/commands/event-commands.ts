@@ -11,7 +11,7 @@ import { createConditionTrigger } from '../store/breakpoints/condition-trigger.t
 import { getQueryServers } from '../store/breakpoints/query-servers.ts';
 import { type CommandContext, type UiCommand, withOptions } from '../store/command.ts';
 import { getCurrentRun } from '../store/current-run.ts';
-import { currentTimeline, isPresentationMode } from '../store/store.ts';
+import { currentTimeline, isPresentationMode } from '../store/selectors.ts';
 import { listEditCommands } from './edit-commands.ts';
 
 /** Returns the commands for an event. Those that change it make a what-if that keeps the later actions. */

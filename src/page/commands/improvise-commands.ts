@@ -23,7 +23,8 @@ import {
 import { getCurrentRun, getRunRules, isSceneDraft } from '../store/current-run.ts';
 import { createInitialDocument } from '../store/new-place.ts';
 import { extendTimeline } from '../store/playback/playhead.ts';
-import { appStore, currentTimeline, isPresentationMode, keepEditedScene, seekToCursor } from '../store/store.ts';
+import { currentTimeline, isPresentationMode } from '../store/selectors.ts';
+import { appStore, keepEditedScene, seekToCursor } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import type { ActionMenuName } from '../store/view/view-types.ts';

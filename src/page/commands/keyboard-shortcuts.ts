@@ -1,6 +1,7 @@
 import { getPageSignal } from '#scheduler/page-lifetime.ts';
 import { getShortcutKey, isSymbolTypedWithAlt } from '../input/keyboard-layout.ts';
-import { appStore, isPresentationMode } from '../store/store.ts';
+import { isPresentationMode } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 
 export interface KeyPress {
   /** As a command names its shortcut. */

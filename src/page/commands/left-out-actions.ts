@@ -3,8 +3,9 @@ import { canReplayAfter } from '#timeline/editing/edit.ts';
 import { startsUserAction } from '#timeline/steering.ts';
 import { editActions } from '../store/branches/action-edit.ts';
 import { reachStepActions } from '../store/branches/branching.ts';
-import { getCurrentRun, getRunRules, isSceneDraft } from '../store/current-run.ts';
-import { appStore, currentBranch, currentTimeline } from '../store/store.ts';
+import { getCurrentBranch, getCurrentRun, getRunRules, isSceneDraft } from '../store/current-run.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 
 /**
@@ -14,7 +15,7 @@ import type { AppState } from '../store/types.ts';
 export function reportLeftOutActions(before: AppState): void {
   const state = appStore.getState();
   const earlier = currentTimeline(before);
-  const { name, parent, forkStep, timeline } = currentBranch(state);
+  const { name, parent, forkStep, timeline } = getCurrentBranch(state);
   const isOwnRun = ['free', 'whatIf'].includes(getCurrentRun(before).kind) && !before.firstVisit;
   const isEditedScene = isSceneDraft(before) && getRunRules(before).action === 'join';
   if (!(isOwnRun || isEditedScene) || parent !== before.branchId) return;

@@ -6,7 +6,8 @@ import { getTexts } from '#texts/index.ts';
 import { openPane } from '../layout/panes.ts';
 import { createBreakpoint, findNextBreakpointHit } from '../store/breakpoints/breakpoints.ts';
 import { createConditionTrigger } from '../store/breakpoints/condition-trigger.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { BREAKPOINT_SEARCH_LIMIT } from './stepping.ts';
 
 /**

@@ -6,7 +6,7 @@ import { isSmallProtocol } from '#scenario/types.ts';
 import type { HostNamer } from '#texts/types.ts';
 import type { EntryCopy, HistoryField, ServerField } from '#timeline/history/value-history.ts';
 import { getHiddenValues } from '../scene/focus.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import type { AppState } from '../store/types.ts';
 
 /** Finds what a mark stands for in the current run. */

@@ -1,5 +1,6 @@
 import { type RefObject, useEffect } from 'react';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { cancelMenu, closeMenu, dismissMenu } from '../store/view/open-menu.ts';
 import type { MenuRequest } from '../store/view/view-types.ts';
 

@@ -32,6 +32,7 @@ import { canReplay, replayWayToStop } from '../scene/replay.ts';
 import { startScriptFromLogs, toggleScriptEditor } from '../script/open.ts';
 import { openShare } from '../sharing/open-share.ts';
 import { findOtherVersion } from '../store/branches/branching.ts';
+import { MAX_UNDO_DEPTH } from '../store/change-place.ts';
 import {
   type CommandContext,
   createCommand,
@@ -43,7 +44,8 @@ import { getOpenSlide, hasStops } from '../store/current-run.ts';
 import { getFeatures, isPaneProvided } from '../store/feature.ts';
 import { DEFAULT_SPEED, PLAYBACK_SPEEDS } from '../store/playback/playback-speed.ts';
 import { withLoadError } from '../store/resource-loading.ts';
-import { appStore, currentTimeline, isEmbedded, isPresentationMode, MAX_UNDO_DEPTH } from '../store/store.ts';
+import { currentTimeline, isEmbedded, isPresentationMode } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import type { AppStore } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { leavePlaylist } from '../store/view/page-actions.ts';

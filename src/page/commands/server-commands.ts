@@ -22,7 +22,7 @@ import {
   type UiCommand,
   withOptions,
 } from '../store/command.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { createActionCommand, performActions } from './action-command.ts';
 import { listProcessCommands } from './bar-commands.ts';

@@ -13,8 +13,11 @@ import type { StepIndex } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { playStep } from '../scene/played-step.ts';
 import { findNextBreakpointHit, findPreviousBreakpointHit } from '../store/breakpoints/breakpoints.ts';
+import { searchRunAhead } from '../store/navigation-actions.ts';
+import { findSteppingLimit, findVisibleStep } from '../store/playback/stepping.ts';
 import { pauseWithNotice } from '../store/scene/scene-actions.ts';
-import { appStore, currentTimeline, findSteppingLimit, findVisibleStep, searchRunAhead } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { getCurrentNamer } from '../store/texts.ts';
 
 /**
@@ -83,7 +86,7 @@ const MAX_FLIGHT_STEPS = 2000;
 function seekAhead(find: (lastChecked: number) => number | null): void {
   const { seekStep, language } = appStore.getState();
   const { noSuchEventAhead: text } = getTexts(language).shell;
-  searchRunAhead(find, (found) => {
+  searchRunAhead(appStore, find, (found) => {
     if (found !== null) playStep(() => seekStep(found));
     else pauseWithNotice(text);
   });

@@ -10,7 +10,7 @@ import { createConditionTrigger } from '../store/breakpoints/condition-trigger.t
 import { setWatches } from '../store/breakpoints/debug-queries.ts';
 import { getQueryServers } from '../store/breakpoints/query-servers.ts';
 import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import { findHistorySubject } from './mark-subject.ts';
 
 /** Returns the commands of a value's card: a breakpoint on its changes, and a watch. */

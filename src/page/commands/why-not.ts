@@ -12,7 +12,7 @@ import { pickPrincipalEvent } from '#texts/principal.ts';
 import { askWhyNot } from '../layout/panes.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import { type CommandContext, createCommandContext } from '../store/command.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import type { AppStore } from '../store/types.ts';
 import type { MenuTarget } from '../store/view/view-types.ts';
 

@@ -27,7 +27,7 @@ import { getReason } from '../scene/moment-view.ts';
 import { getTopic } from '../scene/narration.ts';
 import { useAppState } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
-import { isSameSelection } from '../store/store.ts';
+import { isSameSelection } from '../store/selectors.ts';
 import { useHostNamer, useTexts } from '../store/texts.ts';
 import { useAccentedStep } from './accented-step.ts';
 

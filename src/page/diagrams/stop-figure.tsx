@@ -17,7 +17,8 @@ import { UNTRANSLATED } from '../jsx/translatable.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { useAppState } from '../store/hooks.ts';
 import { getStopAtCursor } from '../store/scene/scene-stops.ts';
-import { currentTimeline, seekToCursor } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { seekToCursor } from '../store/store.ts';
 import { useSceneTextLocalizer, useTexts } from '../store/texts.ts';
 
 /** The space between two panels of a row, with the divider, in px. */

@@ -22,7 +22,8 @@ import {
   submitGuess,
 } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow, useWorldAtCursor } from '../store/hooks.ts';
-import { appStore, isPresentationMode } from '../store/store.ts';
+import { isPresentationMode } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { useTextContext } from '../store/texts.ts';
 import { listWrongGuessFeedback } from './headline-content.ts';
 import { keepEquationsWhole } from './sentence.tsx';

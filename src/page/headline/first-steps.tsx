@@ -8,7 +8,8 @@ import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { openPane } from '../layout/panes.ts';
 import { getPredictedLeader, isLeaderBetOpen, placeBet, reopenBet } from '../scene/bet.ts';
 import { useAppState } from '../store/hooks.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { useHostNamer, useTexts } from '../store/texts.ts';
 import { openRoute } from '../store/view/route.ts';
 import {

@@ -33,6 +33,7 @@ import { getFeatures } from '../store/feature.ts';
 import { findLatestViolation, getWorldAtCursor } from '../store/hooks.ts';
 import { isPictureMoving } from '../store/playback/drawn-moment.ts';
 import { getFixedSpeed } from '../store/playback/playback-speed.ts';
+import { findVisibleStep } from '../store/playback/stepping.ts';
 import { countGradedQuestions } from '../store/scene/homework-stops.ts';
 import {
   getRunningLineStop,
@@ -41,7 +42,7 @@ import {
   getStopFinder,
   sceneHasQuestions,
 } from '../store/scene/scene-stops.ts';
-import { currentTimeline, findVisibleStep, isPresentationMode } from '../store/store.ts';
+import { currentTimeline, isPresentationMode } from '../store/selectors.ts';
 import type { PageTextContext } from '../store/texts.ts';
 import type { AppState, AppStore } from '../store/types.ts';
 import { describeSituation, type Offer } from './situation.ts';

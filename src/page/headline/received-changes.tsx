@@ -3,8 +3,8 @@ import { describeInheritedCuts } from '#texts/describe/inherited-cuts.ts';
 import type { Texts } from '#texts/texts.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useLayout } from '../layout/use-layout.ts';
+import { getCurrentBranch } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
-import { currentBranch } from '../store/store.ts';
 import { useTextContext } from '../store/texts.ts';
 import type { Branch } from '../store/types.ts';
 import { useBranchChanges, useBranchSetup } from './use-branch-changes.ts';
@@ -29,7 +29,7 @@ function describeLineChanges(before: string, after: string, { branches }: Texts)
 /** Says how the current what-if from a link differs from its original. Its recipient has not seen the change being made. */
 export function useReceivedChanges(original: Branch): string {
   const context = useTextContext();
-  const changed = useAppState(currentBranch);
+  const changed = useAppState(getCurrentBranch);
   const runChanges = useBranchChanges(original, changed);
   const scriptBefore = useBranchSetup(original).script;
   const textBefore = scriptBefore?.text ?? original.writtenAs ?? '';
@@ -44,7 +44,7 @@ export function useReceivedChanges(original: Branch): string {
 export default function ReceivedChanges({ original }: { readonly original: Branch }) {
   const context = useTextContext();
   const { branches, betweenSentences } = context.texts;
-  const changed = useAppState(currentBranch);
+  const changed = useAppState(getCurrentBranch);
   const isVersion = changed.parent === null;
   const sentences = [useReceivedChanges(original)];
   const { isReader } = useLayout();

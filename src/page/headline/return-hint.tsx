@@ -2,7 +2,7 @@ import { createWeakCache } from '#base/memoize.ts';
 import { isAtWhatIfOutcome } from '../scene/row-stepping.ts';
 import { getCurrentRun } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import { useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 

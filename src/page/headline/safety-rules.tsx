@@ -10,7 +10,8 @@ import { Button } from '../controls/button.tsx';
 import { isWorkingOnCode } from '../layout/use-layout.ts';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { getWorldAtCursor, useAppState, useAppStateShallow } from '../store/hooks.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 

@@ -10,11 +10,12 @@ import { narrator } from '../scene/narration.ts';
 import { REVEALED_WITHOUT_GUESS } from '../scene/quiz.ts';
 import { withoutWhatIf } from '../scene/survey.ts';
 import type { SceneSurvey } from '../scene/survey-scene.ts';
+import { getCurrentBranch } from '../store/current-run.ts';
 import { useFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { countGradedQuestions } from '../store/scene/homework-stops.ts';
 import { skipsQuestions } from '../store/scene/stop-selection.ts';
-import { appStore, currentBranch } from '../store/store.ts';
+import { appStore } from '../store/store.ts';
 import { type PageTextContext, useTextContext } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import {
@@ -109,7 +110,12 @@ export const HeadlineSpacer = memo(function HeadlineSpacer({ survey, questionInd
 
   const { run: timeline } = survey;
   const scene = { ...appStore.getState(), ...withoutWhatIf(appStore.getState()) };
-  const paused = { ...scene, branches: [{ ...currentBranch(scene), timeline }], playing: false, dismissedStop: null };
+  const paused = {
+    ...scene,
+    branches: [{ ...getCurrentBranch(scene), timeline }],
+    playing: false,
+    dismissedStop: null,
+  };
   const moments =
     questionIndex === undefined ? listOrdinaryMoments(survey) : listQuestionMoments(survey, questionIndex);
   const headlines = moments.map((moment) => {

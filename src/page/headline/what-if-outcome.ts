@@ -19,7 +19,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { isAtWhatIfOutcome, isAtWhatIfRow } from '../scene/row-stepping.ts';
 import { findForkStep, getUnchangedRun, listOwnActions, listOwnBrokenRules } from '../scene/what-if-changes.ts';
 import { findReceivedOriginal, getCurrentRun, listLineage } from '../store/current-run.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import type { AppState, Branch } from '../store/types.ts';
 import { describeSituation } from './situation.ts';
 

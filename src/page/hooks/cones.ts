@@ -1,7 +1,8 @@
 import { type CausalCones, computeCausalCones } from '#timeline/causality/cones.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { useAppState } from '../store/hooks.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import type { AppStore } from '../store/types.ts';
 
 interface CacheEntry {

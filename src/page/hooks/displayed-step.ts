@@ -4,7 +4,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { type StoreReader, useAppState, useStoreReader } from '../store/hooks.ts';
 import { arePanesCatchingUp } from '../store/pane-store.ts';
 import { getDrawnCursor } from '../store/playback/drawn-moment.ts';
-import { currentTimeline, isRunLong } from '../store/store.ts';
+import { currentTimeline, isRunLong } from '../store/selectors.ts';
 import type { AppState } from '../store/types.ts';
 
 export interface TimelineStep {

@@ -2,7 +2,8 @@ import type { AriaAttributes, AriaRole, MouseEvent, PointerEvent } from 'react';
 import { findMarkAt, listMarks, locateMark, type PointedMark } from '#picture/marks/drawn-marks.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { useAppState } from '../store/hooks.ts';
-import { appStore, isSameSelection } from '../store/store.ts';
+import { isSameSelection } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { isSelection, openMarkCard, openMenu } from '../store/view/open-menu.ts';
 import type { MenuTarget, Selection } from '../store/view/view-types.ts';
 

@@ -2,7 +2,7 @@ import type { TableColumn } from '#scenario/types.ts';
 import { Button } from '../controls/button.tsx';
 import { useLayout } from '../layout/use-layout.ts';
 import { useAppState } from '../store/hooks.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import { useTexts } from '../store/texts.ts';
 import { chooseColumns, foldTable } from '../store/view/view-actions.ts';
 

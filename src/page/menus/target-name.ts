@@ -6,7 +6,7 @@ import { findReceivedAt } from '#timeline/editing/move.ts';
 import { findMessageInFlight } from '../commands/message-commands.ts';
 import { getHiddenValues } from '../scene/focus.ts';
 import type { CommandContext } from '../store/command.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import type { MenuTarget } from '../store/view/view-types.ts';
 
 /** Names the message that arrives in a step, or else the step's number. */

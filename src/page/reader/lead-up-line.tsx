@@ -7,9 +7,8 @@ import { useLayout } from '../layout/use-layout.ts';
 import { isSmallScreen } from '../layout/viewport.ts';
 import { narrator } from '../scene/narration.ts';
 import type { NoteRun } from '../scene/use-note-runs.ts';
-import { findReceivedOriginal } from '../store/current-run.ts';
+import { findReceivedOriginal, getCurrentBranch } from '../store/current-run.ts';
 import { findLatestViolation, useAppState } from '../store/hooks.ts';
-import { currentBranch } from '../store/store.ts';
 import { useTextContext } from '../store/texts.ts';
 import type { Branch } from '../store/types.ts';
 
@@ -38,7 +37,7 @@ function LineWithChanges({ original, ...props }: Props & { readonly original: Br
 function useRunIntroduction({ index, runs }: Props, changes: string | null): string {
   const { texts } = useTextContext();
   const scenario = useAppState((state) => state.scenario);
-  const { id, name, parent } = useAppState(currentBranch);
+  const { id, name, parent } = useAppState(getCurrentBranch);
   if (changes !== null) return texts.reader.changed(changes);
   if (index > 0) {
     const isSameRun = runs[index - 1]?.branch?.id === id;
@@ -53,7 +52,7 @@ function useRunIntroduction({ index, runs }: Props, changes: string | null): str
 
 function Line({ index, runs, changes }: Props & { readonly changes: string | null }) {
   const { texts, name } = useTextContext();
-  const { timeline } = useAppState(currentBranch);
+  const { timeline } = useAppState(getCurrentBranch);
   const notes = useAppState((state) => state.notes);
   const story = useAppState(narrator.peek);
   const violation = useAppState(findLatestViolation);

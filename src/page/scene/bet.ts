@@ -1,6 +1,7 @@
 import type { Address } from '#engine/simulation/types.ts';
 import { recordBet } from '../store/scene/scene-actions.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import type { LeaderBet } from '../store/view/view-types.ts';
 import { withoutScriptedActions } from './first-run.ts';

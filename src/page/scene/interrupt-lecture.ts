@@ -1,5 +1,6 @@
 import type { SceneRef } from '#scenario/library/playlist.ts';
-import { appStore, isPresentationMode } from '../store/store.ts';
+import { isPresentationMode } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { createWayBack, setWayBack } from '../store/ways-back.ts';
 import { getPlaylistPosition, openSceneByRef } from './playlist.ts';
 

@@ -13,7 +13,7 @@ import { hasStops } from '../store/current-run.ts';
 import { getDrawnCursor, isPictureMoving } from '../store/playback/drawn-moment.ts';
 import { getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import { getCurrentNamer } from '../store/texts.ts';
 import type { AppState } from '../store/types.ts';
 import { countArrangementTallyColumns } from './arrangement-tallies.ts';

@@ -6,7 +6,7 @@ import { getCurrentRun, getRunRules, hasStops } from '../store/current-run.ts';
 import { isPictureMoving } from '../store/playback/drawn-moment.ts';
 import { getFixedSpeed } from '../store/playback/playback-speed.ts';
 import { getStopAtCursor } from '../store/scene/scene-stops.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import type { AppState } from '../store/types.ts';
 import { isDebuggerShown } from '../store/view/pane-choice.ts';
 import { FIRST_MOMENT_US } from './first-run.ts';

@@ -1,6 +1,7 @@
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { paintPictureFirst } from '../store/pane-store.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { isAwaitingAnswer } from './quiz.ts';
 
 /**

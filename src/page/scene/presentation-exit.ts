@@ -1,5 +1,6 @@
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { appStore, isProjectorWindow } from '../store/store.ts';
+import { isProjectorWindow } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { leaveViewMode } from '../store/view/page-actions.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 

@@ -4,20 +4,15 @@ import type { SceneStop } from '#timeline/stop-finder.ts';
 import { compareCursors } from '#timeline/stop-finder.ts';
 import { getOpenSlide } from '../store/current-run.ts';
 import { findNextSceneGenerator, getFeatures } from '../store/feature.ts';
+import { searchRunAhead } from '../store/navigation-actions.ts';
 import { watchStore } from '../store/page-store.ts';
 import { STOP_SEARCH_LIMIT } from '../store/playback/look-ahead.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { dismissAnswer, showAnswerAgain, showClosingScreen, withdrawGuess } from '../store/scene/scene-actions.ts';
 import { findSettledStop, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { getStopSelection } from '../store/scene/stop-selection.ts';
-import {
-  appStore,
-  isEmbedded,
-  isPresentationMode,
-  isProjectorWindow,
-  searchRunAhead,
-  seekToCursor,
-} from '../store/store.ts';
+import { isEmbedded, isPresentationMode, isProjectorWindow } from '../store/selectors.ts';
+import { appStore, seekToCursor } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { enterViewMode } from '../store/view/page-actions.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
@@ -275,5 +270,5 @@ export function seekToStop(stopIndex: number): void {
     else if (stop !== undefined) seekToCursor(stop);
   };
 
-  searchRunAhead(() => findSettledStop(state, stopIndex), arrive, STOP_SEARCH_LIMIT);
+  searchRunAhead(appStore, () => findSettledStop(state, stopIndex), arrive, STOP_SEARCH_LIMIT);
 }

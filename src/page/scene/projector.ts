@@ -4,14 +4,8 @@ import { type FieldName, listFields, pickFields } from '../store/fields.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { EMPTY_PLACE, inCurrentMode } from '../store/place.ts';
 import { followOtherWindow } from '../store/scene/scene-actions.ts';
-import {
-  appStore,
-  capturePlace,
-  changePlace,
-  currentTimeline,
-  isProjectorWindow,
-  seekToCursor,
-} from '../store/store.ts';
+import { currentTimeline, isProjectorWindow } from '../store/selectors.ts';
+import { appStore, capturePlace, changePlace, seekToCursor } from '../store/store.ts';
 import {
   loadPlaceDependencies,
   restorePlace,

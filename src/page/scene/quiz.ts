@@ -5,8 +5,9 @@ import { type Scenario, withStops } from '#scenario/types.ts';
 import { compareCursors, type SceneStop } from '#timeline/stop-finder.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
-import { findOriginalSceneBranch, getCurrentRun } from '../store/current-run.ts';
+import { findOriginalSceneBranch, getCurrentBranch, getCurrentRun } from '../store/current-run.ts';
 import { findNextSceneGenerator, getFeatures } from '../store/feature.ts';
+import { searchRunAhead } from '../store/navigation-actions.ts';
 import { createTimeline } from '../store/new-place.ts';
 import { STOP_SEARCH_LIMIT, simulateUntilFound } from '../store/playback/look-ahead.ts';
 import { runAnalysis } from '../store/run-analysis.ts';
@@ -14,7 +15,8 @@ import { schedulePause, storeGuess, withdrawGuess } from '../store/scene/scene-a
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '../store/scene/scene-stops.ts';
 import { findStopList } from '../store/scene/stop-list.ts';
 import { skipsQuestions, toSceneStopIndex, withAllStops } from '../store/scene/stop-selection.ts';
-import { appStore, currentBranch, currentTimeline, isEmbedded, searchRunAhead, seekToCursor } from '../store/store.ts';
+import { currentTimeline, isEmbedded } from '../store/selectors.ts';
+import { appStore, seekToCursor } from '../store/store.ts';
 import type { AppState, GuessesByStop } from '../store/types.ts';
 import { saveAnswerResult } from './answers.ts';
 
@@ -34,7 +36,7 @@ function findRevealStop(state: AppState, stopIndex: number): SceneStop | null {
 
 /** Time-sliced version of `findRevealStop`: a long search shows progress and can be cancelled. */
 function withRevealStop(stopIndex: number, callback: (stop: SceneStop | null) => void): void {
-  searchRunAhead(() => findRevealByIndex(appStore.getState(), stopIndex), callback, STOP_SEARCH_LIMIT);
+  searchRunAhead(appStore, () => findRevealByIndex(appStore.getState(), stopIndex), callback, STOP_SEARCH_LIMIT);
 }
 
 /** Returns the question at the cursor, or the one whose reveal the run is heading for. Null if there is none. */
@@ -156,7 +158,7 @@ export function withReplacedScenario(state: AppState, scenario: Scenario): AppSt
   return {
     ...state,
     scenario,
-    branches: [{ ...currentBranch(state), timeline: createTimeline(scenario) }],
+    branches: [{ ...getCurrentBranch(state), timeline: createTimeline(scenario) }],
   };
 }
 

@@ -4,7 +4,7 @@ import { getBranchScenario } from '../store/branches/branching.ts';
 import { getCurrentRun, hasStops } from '../store/current-run.ts';
 import { STOP_SEARCH_LIMIT } from '../store/playback/look-ahead.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import type { AppState } from '../store/types.ts';
 import { type SceneSurvey, surveyScene } from './survey-scene.ts';
 

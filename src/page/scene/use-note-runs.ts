@@ -3,7 +3,8 @@ import type { Job } from '#base/job.ts';
 import type { LinkNote } from '#scenario/links/link-screen.ts';
 import { useJob } from '../hooks/use-job.ts';
 import { useAppStateShallow } from '../store/hooks.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import type { Branch } from '../store/types.ts';
 import { hasMoment, locateNote } from './note-moments.ts';
 

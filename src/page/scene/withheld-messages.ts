@@ -4,7 +4,7 @@ import { messagesInFlight } from '#engine/simulation/world.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { simulateAhead } from '#timeline/playback/look-ahead.ts';
 import { getCurrentRun } from '../store/current-run.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import type { AppState } from '../store/types.ts';
 import { listOwnActions } from './what-if-changes.ts';
 

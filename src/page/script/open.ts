@@ -4,7 +4,8 @@ import { watchStore } from '../store/page-store.ts';
 import { type EditorRequest, type ScriptRuntime, scriptRuntimePort } from '../store/ports.ts';
 import { loadWithRetry, withProgressBar } from '../store/resource-loading.ts';
 import { isEditorShown } from '../store/script/script.ts';
-import { appStore, isPresentationMode, seekToCursor } from '../store/store.ts';
+import { isPresentationMode } from '../store/selectors.ts';
+import { appStore, seekToCursor } from '../store/store.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 import { followPlayback } from './playback.ts';
 

@@ -3,7 +3,7 @@ import { getNextBranchName } from '../store/branches/branch-names.ts';
 import { hasStops } from '../store/current-run.ts';
 import { continueOnNewBranch, schedulePause } from '../store/scene/scene-actions.ts';
 import { getScriptLine, getStepAfterLine } from '../store/script/script.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import type { AppState } from '../store/types.ts';
 
 function pauseAtScriptEnd(state: AppState): void {

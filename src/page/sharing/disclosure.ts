@@ -20,7 +20,7 @@ import { selectQueries } from '../store/place.ts';
 import { scriptRuntimePort } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { getScriptLine } from '../store/script/script.ts';
-import { isPresentationMode } from '../store/store.ts';
+import { isPresentationMode } from '../store/selectors.ts';
 import type { AppState, Branch } from '../store/types.ts';
 import { PLAIN_PICTURE } from '../store/view/pane-choice.ts';
 import { toLinkDebug } from './link-debug.ts';

@@ -10,7 +10,7 @@ import { isSmallProtocol } from '#scenario/types.ts';
 import type { TextContext } from '#texts/types.ts';
 import type { ClickTarget } from '../input/pointing.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import type { AppState } from '../store/types.ts';
 
 /** What a note can point at, and what the page calls it. */

@@ -5,8 +5,9 @@ import { runJob } from '#scheduler/run-job.ts';
 import { matchLanguageTag } from '#texts/index.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { seekToStop } from '../scene/presenting.ts';
+import { waitForSeekToFinish } from '../store/change-place.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
-import { appStore, capturePlace, changePlace, waitForSeekToFinish } from '../store/store.ts';
+import { appStore, capturePlace, changePlace } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { applyLinkSettings, refreshViews } from '../store/view/page-actions.ts';
 import type { LinkGoal } from './link-position.ts';
@@ -66,7 +67,7 @@ export function seekToLinkGoal(goal: LinkGoal): Promise<void> {
   else if ('event' in goal) openAt(goal.event, 0);
   else if ('stop' in goal) seekToStop(goal.stop - 1);
   else openAt(goal.step, goal.offsetUs);
-  return waitForSeekToFinish();
+  return waitForSeekToFinish(appStore);
 }
 
 /** Switches to the requested language if it is supported, once its texts have loaded. */

@@ -1,7 +1,8 @@
 import { formatScenario } from '#scenario/format.ts';
 import { setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
-import { appStore, currentBranch } from '../store/store.ts';
+import { getCurrentBranch } from '../store/current-run.ts';
+import { appStore } from '../store/store.ts';
 
 /**
  * Delay before revoking the blob URL, in ms. Safari reads it only after the click is handled and the user has
@@ -32,7 +33,7 @@ export function getCsvSeparator(): ',' | ';' {
 /** Returns the file name and contents for saving the current branch's scenario. */
 export function buildScenarioFile(title: string | null = null): { name: string; text: string } {
   const state = appStore.getState();
-  const run = toScenarioWithActions(state.scenario, currentBranch(state).timeline);
+  const run = toScenarioWithActions(state.scenario, getCurrentBranch(state).timeline);
   const scenario = title === null || title.trim() === '' ? run : { ...run, title: title.trim() };
   const name = titleToFileName(scenario.title ?? '') || 'cluster';
   return { name: `${name}.raftlight.json`, text: formatScenario(scenario) };

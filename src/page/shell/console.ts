@@ -2,7 +2,8 @@ import { encodeWorld, stateHash } from '#engine/cluster/encode.ts';
 import { traceEventToJson } from '#scenario/json/trace-json.ts';
 import { onPageEnd } from '#scheduler/page-lifetime.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 
 /** Read-only API for the browser console that returns plain data about the current moment. */
 interface RaftlightConsole {

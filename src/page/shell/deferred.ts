@@ -3,7 +3,8 @@ import { getPageSignal } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
 import { type LoadableResource, loadWithRetry, ResourceLoadError, withLoadError } from '../store/resource-loading.ts';
-import { appStore, isEmbedded } from '../store/store.ts';
+import { isEmbedded } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { reloadStoredView, showInLanguage } from '../store/view/page-actions.ts';
 
 /** The code that opening a link needs. It loads as one chunk after the first render. */

@@ -1,7 +1,7 @@
 import { listNotRaftReasons } from '#picture/not-raft.ts';
 import { getCodeExercise } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 import { useTexts } from '../store/texts.ts';
 
 type RaftWarning = { readonly kind: 'ownCode' } | { readonly kind: 'notRaft'; readonly reasons: string };

@@ -14,7 +14,8 @@ import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { LogsView } from '../logs/logs-view.tsx';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { useAppState } from '../store/hooks.ts';
-import { appStore, isRunLong } from '../store/store.ts';
+import { isRunLong } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import type { AppStore } from '../store/types.ts';
 import type { PaneId } from '../store/view/pane-choice.ts';
@@ -94,7 +95,7 @@ export function PaneRegion({ slot, isMain = false, content, note }: RegionProps)
   const { panes, active, isClosable } = slot;
   // In a long run, defer mounting the content to an interruptible render. Not during playback, whose updates would keep
   // interrupting it.
-  const isReady = useDeferredValue(true, appStore.getState().playing || !isRunLong());
+  const isReady = useDeferredValue(true, appStore.getState().playing || !isRunLong(appStore.getState()));
   const title = usePaneTitles()[active];
   const close = useTexts().shell.closePane(title);
   const box = useEnterAnimation<HTMLElement>(isClosable && !isMain ? 'opened' : null, slideInFromRight);

@@ -4,7 +4,8 @@ import { findScriptBlockedReason, getWorkspace, switchWorkspace, type Workspace 
 import { Button } from '../controls/button.tsx';
 import { isPaneProvided, useFeatures, useHasStarted } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
-import { appStore, isEmbedded } from '../store/store.ts';
+import { isEmbedded } from '../store/selectors.ts';
+import { appStore } from '../store/store.ts';
 import { useTexts } from '../store/texts.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 

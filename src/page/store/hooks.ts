@@ -4,7 +4,8 @@ import { useShallow } from 'zustand/react/shallow';
 import type { World } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { appStore, currentTimeline } from './store.ts';
+import { currentTimeline } from './selectors.ts';
+import { appStore } from './store.ts';
 import type { AppState, AppStore } from './types.ts';
 
 export type StoreReader = Pick<StoreApi<AppStore>, 'getState' | 'getInitialState' | 'subscribe'>;

@@ -4,7 +4,7 @@ import { getTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { getInheritedFields, type Tool } from './inheritance.ts';
-import { EMPTY_PLACE, pickDocument } from './place.ts';
+import { EMPTY_PLACE, pickDocument, withoutSavedDebugger } from './place.ts';
 import { runAnalysis } from './run-analysis.ts';
 import type { AppState, Branch, Place, RunDocument, ScenarioOrigin } from './types.ts';
 
@@ -42,4 +42,9 @@ export function createPlace({ scenario, source, timeline, fields }: ToolRun, lan
 /** Like `createPlace`, with what a tool inherits from the page. */
 export function createToolPlace(page: AppState, tool: Tool, run: ToolRun): Place {
   return createPlace({ ...run, fields: { ...getInheritedFields(page, tool), ...run.fields } }, page.language);
+}
+
+/** The first screen shows no debugger, and neither does the run once the user has acted in it. */
+export function getFirstVisitFields(state: AppState): Partial<Place> {
+  return { firstVisit: true, panes: withoutSavedDebugger(state) };
 }

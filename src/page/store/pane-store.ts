@@ -2,7 +2,8 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { markBusy } from '#scheduler/busy.ts';
 import { onPageEnd, pageState, requestPageFrame } from '#scheduler/page-lifetime.ts';
 import type { StoreReader } from './hooks.ts';
-import { appStore, currentTimeline } from './store.ts';
+import { currentTimeline } from './selectors.ts';
+import { appStore } from './store.ts';
 import type { AppStore } from './types.ts';
 
 /**

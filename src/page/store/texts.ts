@@ -11,7 +11,8 @@ import type { HostNamer, TextContext } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getCodeExercise } from './current-run.ts';
 import { useAppState } from './hooks.ts';
-import { currentTimeline, showsEveryEvent } from './store.ts';
+import { showsEveryEvent } from './playback/stepping.ts';
+import { currentTimeline } from './selectors.ts';
 import type { AppState } from './types.ts';
 
 /** Most components read this. With a selector that keeps its identity, React does less for each of their renders. */

@@ -7,7 +7,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { findOriginalSceneBranch, getCurrentRun, isSceneDraft } from '../store/current-run.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
-import { currentTimeline } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
 
 /** What the user did at one moment: one action, one change of a connection in both directions, or a steering command. */
 export interface Pin {

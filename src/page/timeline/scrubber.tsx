@@ -17,14 +17,15 @@ import { useElementSize } from '../hooks/use-size.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
 import { goToNote } from '../scene/note-navigation.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';
-import { findOriginalSceneBranch, hasStops, listLineage } from '../store/current-run.ts';
+import { findOriginalSceneBranch, getCurrentBranch, hasStops, listLineage } from '../store/current-run.ts';
 import { useHasStarted } from '../store/feature.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { simulateUntilFound } from '../store/playback/look-ahead.ts';
 import { getRunStops } from '../store/scene/scene-stops.ts';
 import { getStopSelection, selectStops } from '../store/scene/stop-selection.ts';
-import { appStore, currentBranch, currentTimeline, seekToCursor } from '../store/store.ts';
+import { currentTimeline } from '../store/selectors.ts';
+import { appStore, seekToCursor } from '../store/store.ts';
 import { formatStepPosition, useHostNamer, useTexts } from '../store/texts.ts';
 import { findCurrentPin, type NotePin, useNotePins } from './note-pins.ts';
 import { usePins } from './pin-list.ts';
@@ -69,7 +70,7 @@ export function useSceneProgress(): SceneProgress | null {
   const original = useAppState((state) =>
     listLineage(state).some(({ isDetour }) => isDetour) ? null : findOriginalSceneBranch(state),
   );
-  const current = useAppState(currentBranch);
+  const current = useAppState(getCurrentBranch);
   const { id: branchId, timeline } = original ?? current;
   const stops = useAppState((state) => {
     if (original?.stops !== undefined)
@@ -434,7 +435,7 @@ function Stops({ plan, width, xOf }: Scale & { readonly plan: SceneProgress }) {
 function Forks({ xOf }: Pick<Scale, 'xOf'>) {
   const { transport } = useTexts();
   const branches = useAppState((state) => state.branches);
-  const { id: shown, timeline } = useAppState(currentBranch);
+  const { id: shown, timeline } = useAppState(getCurrentBranch);
   return branches
     .filter(({ id, parent }) => parent === shown || (id === shown && parent !== null))
     .map(({ id, name, forkStep }) => (

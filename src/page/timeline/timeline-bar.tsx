@@ -9,11 +9,13 @@ import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { isLargeScreen } from '../layout/viewport.ts';
 import { BackButton, NextButton } from '../reader/reader-buttons.tsx';
+import { getCurrentBranch } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { formatPlaybackSpeed, getFixedSpeed } from '../store/playback/playback-speed.ts';
+import { findVisibleStep } from '../store/playback/stepping.ts';
 import { countScriptLines, getReachedLine } from '../store/script/script.ts';
-import { appStore, currentBranch, findVisibleStep } from '../store/store.ts';
+import { appStore } from '../store/store.ts';
 import { useTextContext, useTexts } from '../store/texts.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubber.tsx';
@@ -129,7 +131,7 @@ function Position({ plan }: { readonly plan: SceneProgress | null }) {
   const lastStep = useAppState((state) => findVisibleStep(state, timeline.steps, -1));
   // Re-render as a long-running task progresses, so that the event count includes the steps that it simulates.
   useAppState((state) => state.progress);
-  const { name, parent } = useAppState(currentBranch);
+  const { name, parent } = useAppState(getCurrentBranch);
   const context = useTextContext();
   const { script } = context.name;
   const line = script?.findLine(step) ?? null;

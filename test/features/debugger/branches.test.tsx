@@ -2,7 +2,7 @@ import { act, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { editActions } from '#page/store/branches/action-edit.ts';
-import { currentBranch } from '#page/store/store.ts';
+import { getCurrentBranch } from '#page/store/current-run.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, renderDialog, seekToMs, timeline } from '../../page/page.tsx';
 
@@ -34,7 +34,7 @@ it('puts another branch beside the current one', async () => {
 it('renames a branch, shows another one and deletes it', async () => {
   const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
   await userEvent.click(within(dialog).getByRole('button', { name: en.branches.switchToName(en.shell.mainBranch) }));
-  expect(currentBranch(app()).name).toBe('original');
+  expect(getCurrentBranch(app()).name).toBe('original');
   expect(within(dialog).getByRole('textbox', { name: en.branches.name('original') })).toHaveFocus();
   await userEvent.click(within(dialog).getByRole('button', { name: en.branches.removeName('without: crash S2') }));
   expect(app().branches.map(({ name }) => name)).toEqual(['original']);

@@ -6,8 +6,8 @@ import { switchWorkspace } from '#page/commands/workspace.ts';
 import { showStoryAbout, toggleDebugger } from '#page/layout/panes.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { openUrlHash } from '#page/sharing/open-link.ts';
-import { hasStops } from '#page/store/current-run.ts';
-import { appStore, currentBranch } from '#page/store/store.ts';
+import { getCurrentBranch, hasStops } from '#page/store/current-run.ts';
+import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { getOutcomeLabel } from '../../decision-outcome.ts';
@@ -218,7 +218,7 @@ describe('the story of a short run', () => {
   it('switches an action off and on again', async () => {
     await press(workbench.change(fillTemplate(en.eventTitles.Restarted, { who: 'S3' })));
     await choose(menus.switchOff);
-    expect([currentBranch(app()).name, doings()]).toEqual(['without: restart S3', ['tell', 'crash', 'off restart']]);
+    expect([getCurrentBranch(app()).name, doings()]).toEqual(['without: restart S3', ['tell', 'crash', 'off restart']]);
     expect(rows()).not.toContain(fillTemplate(en.story.faults.Restarted, { who: 'S3', count: 1 }));
     await userEvent.click(within(screen.getByRole('region', { name: en.branches.notDone })).getByRole('checkbox'));
     expect(rows()).toContain(fillTemplate(en.story.faults.Restarted, { who: 'S3', count: 1 }));

@@ -29,7 +29,7 @@ it.each([
 
 it('prints a closing figure in the strip and the key, and not in the students’ handout', async () => {
   const stops = await handoutOf('old-term-trap');
-  const captions = stops.flatMap(({ frames }) => frames.map(({ caption }) => caption));
+  const captions = stops.flatMap(({ panels }) => panels.map(({ caption }) => caption));
   expect(captions).toHaveLength(3);
 
   const scenes = [{ title: 'trap', stops, story: [] }];

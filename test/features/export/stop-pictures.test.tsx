@@ -5,7 +5,7 @@ import { getScriptTexts } from '#languages/script/texts/index.ts';
 import { openUrlHash } from '#page/sharing/open-link.ts';
 import { startFrameLoop } from '#page/shell/frame-loop.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
-import { currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
 import { createFigureInput } from '#picture/figure-input.ts';
 import { sampleCases } from '../../level.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';

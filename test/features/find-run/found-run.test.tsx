@@ -6,7 +6,8 @@ import type { FoundScenario, SearchTask } from '#features/find-run/state/task.ts
 import { describeNonDefaultSettings, openFoundRun } from '#features/find-run/view/found-run.tsx';
 import { buildScenarioFile } from '#page/sharing/save-file.ts';
 import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { emptyClusterScenario } from '#scenario/defaults.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';

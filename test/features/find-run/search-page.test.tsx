@@ -12,8 +12,7 @@ import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
 import { listOwnLectures, toLecture } from '#features/lecture/saved-lectures.ts';
 import { labels as lectureLabels } from '#features/lecture/texts/en/labels.ts';
 import { openUrlHash } from '#page/sharing/open-link.ts';
-import { hasStops } from '#page/store/current-run.ts';
-import { currentBranch } from '#page/store/store.ts';
+import { getCurrentBranch, hasStops } from '#page/store/current-run.ts';
 import {
   app,
   getFirstPaletteResult,
@@ -112,7 +111,7 @@ it('opens a branch from the displayed moment, right before the event that breaks
   const source = 'always all(currentTerm < 3)';
   await searchFor({ aim: { kind: 'always', source } }, en.findRun.titles.always);
   await showFoundRun();
-  expect(currentBranch(app()).forkStep).toBe(from);
+  expect(getCurrentBranch(app()).forkStep).toBe(from);
   const terms = () => [1, 2, 3, 4, 5].map((id) => getRaftState(id).currentTerm);
   expect(Math.max(...terms())).toBe(2);
   app().seekStep(app().cursor.step + 1);

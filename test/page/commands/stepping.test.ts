@@ -1,6 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { stepOut, stepOver } from '#page/commands/stepping.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { en } from '#texts/en/index.ts';
 import { allowMotion, openRun } from '../page.tsx';

@@ -16,7 +16,8 @@ import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts'
 import { createCommandContext } from '#page/store/command.ts';
 import { getCurrentRun, hasStops, isShownToOthers } from '#page/store/current-run.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
-import { appStore, isPresentationMode } from '#page/store/store.ts';
+import { isPresentationMode } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { en } from '#texts/en/index.ts';
 import { app, timeline, world } from '../page.tsx';

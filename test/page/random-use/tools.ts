@@ -41,7 +41,7 @@ import {
 import { isShownToOthers } from '#page/store/current-run.ts';
 import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { isEditorShown } from '#page/store/script/script.ts';
-import { isPresentationMode } from '#page/store/store.ts';
+import { isPresentationMode } from '#page/store/selectors.ts';
 import {
   chooseColumns,
   chooseTimestamps,

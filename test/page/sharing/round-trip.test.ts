@@ -18,7 +18,8 @@ import { getCurrentRun, hasStops, isShownToOthers } from '#page/store/current-ru
 import { toPlaceUpdate } from '#page/store/place.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import type { AppState, Place } from '#page/store/types.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { firstSeed, sampleSize } from '../../level.ts';

@@ -4,7 +4,8 @@ import { hash64 } from '#base/hash.ts';
 import type { OpenLinkResult } from '#page/sharing/link-result.ts';
 import { openUrlHash } from '#page/sharing/open-link.ts';
 import { buildLinkHash } from '#page/sharing/share.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { toBase64url } from '#scenario/links/link.ts';
 import { openRun } from '../page.tsx';
 

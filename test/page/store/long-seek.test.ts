@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { appStore, capturePlace, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore, capturePlace } from '#page/store/store.ts';
 import { restorePlace, serializePlace } from '#page/store/stored-place.ts';
 import type { Branch } from '#page/store/types.ts';
 import { allowMotion, openRun } from '../page.tsx';

@@ -8,9 +8,9 @@ import {
   type AppState,
   appStore,
   continueOnNewBranch,
-  currentBranch,
   currentTimeline,
   type Feature,
+  getCurrentBranch,
   getHostNamer,
   getStopAtCursor,
   getWorldAtCursor,
@@ -113,7 +113,7 @@ export function applyGroupDecisions(classState: ClassroomState, round: readonly 
  */
 function showTimeline(state: AppState, timeline: Timeline): void {
   const { cursor } = state;
-  const branch = currentBranch(state);
+  const branch = getCurrentBranch(state);
   takeWindowSyncLead();
   if (branch.parent !== null) {
     replaceBranchTimeline(branch.id, timeline);

@@ -7,7 +7,8 @@ import { useCodeVerdict } from '#features/find-run/state/code-verdict-store.ts';
 import { useJob } from '#page/hooks/use-job.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { getWorldAtCursor, useAppState } from '#page/store/hooks.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { findTeachingStep } from '../model/steps.ts';
 

@@ -5,7 +5,7 @@ import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { applySettings } from '#page/commands/apply-settings.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useAppState } from '#page/store/hooks.ts';
-import { isPresentationMode } from '#page/store/store.ts';
+import { isPresentationMode } from '#page/store/selectors.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { SWITCHES } from '#raft/switches.ts';
 import { definesName } from '../model/text-edits.ts';

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { isClient } from '#engine/simulation/types.ts';
 import { useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { findVisibleStep } from '#page/store/store.ts';
+import { findVisibleStep } from '#page/store/playback/stepping.ts';
 import { findSender } from '../model/message-jumps.ts';
 
 /** If a client gets a reply at the cursor, returns the event that sent it. A client runs no code, so its path is shown. */

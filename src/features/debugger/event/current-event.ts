@@ -3,7 +3,7 @@ import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
 import type { TraceEvent } from '#engine/cluster/types.ts';
 import { type TimelineStep, useDisplayedStep } from '#page/hooks/displayed-step.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { findVisibleStep } from '#page/store/store.ts';
+import { findVisibleStep } from '#page/store/playback/stepping.ts';
 import { getMessageName } from '#picture/messages/message-appearance.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';

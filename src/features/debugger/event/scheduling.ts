@@ -1,7 +1,8 @@
 import type { StepChoice } from '#engine/simulation/types.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { playPreviousEvent } from '#page/scene/played-step.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 
 /** Timelines produced by a choice. At the end of one of these, undo reverts exactly that choice. */

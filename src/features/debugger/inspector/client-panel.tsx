@@ -8,7 +8,7 @@ import { InspectorHeader, InspectorSection, useShowMoreList } from '#page/contro
 import { useCommandHistory, useStoryTextContext } from '#page/requests/command-history.tsx';
 import { openAllRequests } from '#page/requests/request-rows.tsx';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
-import { currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { openCommandHistory } from '#page/store/view/open-menu.ts';
 import type { Operation } from '#raft/command.ts';

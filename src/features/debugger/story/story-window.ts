@@ -3,7 +3,7 @@ import type { TimelineStep } from '#page/hooks/displayed-step.ts';
 import { getActiveQuestion, isQuestionAhead } from '#page/scene/quiz.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
-import { isPresentationMode } from '#page/store/store.ts';
+import { isPresentationMode } from '#page/store/selectors.ts';
 import type { AppState } from '#page/store/types.ts';
 import { findEventfulStep } from '#story/navigation.ts';
 import { BLOCK_STEPS, listStoryRows } from '#story/rows.ts';

@@ -2,8 +2,8 @@ import { usToMs } from '#base/time.ts';
 import type { ClusterPlacedAction } from '#engine/cluster/types.ts';
 import { useShowMoreList } from '#page/controls/inspector/inspector-components.tsx';
 import { editActions } from '#page/store/branches/action-edit.ts';
+import { getCurrentBranch } from '#page/store/current-run.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { currentBranch } from '#page/store/store.ts';
 import { useTextContext } from '#page/store/texts.ts';
 import { describeLapsedAction, describePlacedAction } from '#texts/describe/actions.ts';
 import { listActionsInRunOrder } from '#timeline/editing/edit.ts';
@@ -16,7 +16,7 @@ import { canTellFuture } from '../story/story-window.ts';
 export function OmittedActions({ run }: { readonly run: Timeline }) {
   const { texts, name } = useTextContext();
   const labels = texts.branches;
-  const { leftOut = [] } = useAppState(currentBranch);
+  const { leftOut = [] } = useAppState(getCurrentBranch);
   const showsFuture = useAppState(canTellFuture);
 
   const omitted = listActionsInRunOrder(run).filter(

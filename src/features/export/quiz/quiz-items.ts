@@ -6,7 +6,7 @@ import { loadScriptStops } from '#page/scene/script-stops.ts';
 import { discloseScenario } from '#page/sharing/disclosure.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { isStopKept, skipsQuestions } from '#page/store/scene/stop-selection.ts';
-import { currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
 import type { PageTextContext } from '#page/store/texts.ts';
 import type { AppState, ScenarioOrigin } from '#page/store/types.ts';
 import { getPageBaseUrl } from '#page/store/view/page-url.ts';

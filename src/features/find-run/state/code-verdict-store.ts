@@ -6,7 +6,8 @@ import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts'
 import { getCodeExercise } from '#page/store/current-run.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { createPageStore, watchStore } from '#page/store/page-store.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { DEFAULT_SWITCHES } from '#raft/switches.ts';
 import type { Scenario } from '#scenario/types.ts';

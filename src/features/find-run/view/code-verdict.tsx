@@ -7,7 +7,8 @@ import { VerdictRow } from '#page/controls/verdict-row.tsx';
 import { findUnchangedExample } from '#page/store/current-run.ts';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { appStore, currentTimeline, isPresentationMode } from '#page/store/store.ts';
+import { currentTimeline, isPresentationMode } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import {
   describeObservedDeviation,

@@ -4,7 +4,8 @@ import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '#page/commands/set
 import { type FormFieldSpec, type FormSchema, type RawFieldInput, toRawFormInput } from '#page/controls/form.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { discloseScenario } from '#page/sharing/disclosure.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
 import type { SearchGoal } from '#scenario/conditions/goal.ts';

@@ -4,7 +4,7 @@ import { Button } from '#page/controls/button.tsx';
 import { lazyComponent } from '#page/loading/lazy-component.ts';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { isPresentationMode } from '#page/store/store.ts';
+import { isPresentationMode } from '#page/store/selectors.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { requestScriptSearch } from '../state/script-search-request.ts';
 import { getSearchLabels } from '../texts/labels.ts';

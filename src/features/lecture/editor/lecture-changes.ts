@@ -1,7 +1,8 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { omit } from '#base/omit.ts';
+import { undoEffects } from '#page/store/change-place.ts';
 import { savedPlaylists, savedScenes, savePiece, saveScript } from '#page/store/saved-work.ts';
-import { appStore, capturePlace, changePlace, undoEffects } from '#page/store/store.ts';
+import { appStore, capturePlace, changePlace } from '#page/store/store.ts';
 import type { UndoStep } from '#page/store/types.ts';
 import type { Lecture, PlaylistItem } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';

@@ -1,7 +1,7 @@
 import { withCurrentBranch } from '#page/store/branches/branching.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { getCurrentRun, listLineage } from '#page/store/current-run.ts';
-import { currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
 import type { AppState, Branch } from '#page/store/types.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import type { Scenario } from '#scenario/types.ts';

@@ -6,6 +6,7 @@ import { seekToStop } from '#page/scene/presenting.ts';
 import { getDisplayedQuestion } from '#page/scene/quiz.ts';
 import { loadScriptStops } from '#page/scene/script-stops.ts';
 import { withDetour } from '#page/store/branches/branching.ts';
+import { waitForSeekToFinish } from '#page/store/change-place.ts';
 import { getCurrentRun, hasStops } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { createInitialDocument, createTimeline } from '#page/store/new-place.ts';
@@ -15,7 +16,8 @@ import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { toSceneStopIndex } from '#page/store/scene/stop-selection.ts';
-import { appStore, currentTimeline, waitForSeekToFinish } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import type { AppState, RunCursor } from '#page/store/types.ts';
 import { prepareScenario } from '#scenario/checks/check-code.ts';
 import type { ClassWhatIf } from '#scenario/library/playlist.ts';
@@ -61,7 +63,7 @@ export async function goToWhatIf(whatIf: ClassWhatIf): Promise<void> {
   const stopIndex = findOfferingStop(appStore.getState(), whatIf);
   if (stopIndex < 0) appStore.getState().seekStep(0);
   else seekToStop(stopIndex);
-  await waitForSeekToFinish();
+  await waitForSeekToFinish(appStore);
 
   const state = appStore.getState();
   if (getDisplayedQuestion(state)?.stage !== 'asked') return openWhatIf(whatIf, 'play');

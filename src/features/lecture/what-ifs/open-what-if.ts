@@ -1,6 +1,6 @@
 import { hasOnlyOwnActions } from '#page/store/branches/scenario-actions.ts';
 import type { Feature } from '#page/store/feature.ts';
-import { currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
 import type { AppState } from '#page/store/types.ts';
 import type { ClassWhatIf } from '#scenario/library/playlist.ts';
 import { getLectureLabels } from '../texts/labels.ts';

@@ -12,10 +12,11 @@ import { findHeldMessage } from '#page/scene/withheld-messages.ts';
 import { discloseScenario } from '#page/sharing/disclosure.ts';
 import { applyActionsAtCursor, withCurrentBranch } from '#page/store/branches/branching.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
-import { getCurrentRun, listLineage } from '#page/store/current-run.ts';
+import { getCurrentBranch, getCurrentRun, listLineage } from '#page/store/current-run.ts';
 import { getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { toSceneStopIndex } from '#page/store/scene/stop-selection.ts';
-import { appStore, currentBranch, currentTimeline, isPresentationMode } from '#page/store/store.ts';
+import { currentTimeline, isPresentationMode } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { getCurrentNamer } from '#page/store/texts.ts';
 import type { AppState, Branch } from '#page/store/types.ts';
 import { canonicalScenario } from '#scenario/format.ts';
@@ -90,7 +91,7 @@ async function record(state: AppState): Promise<void> {
   const run = toScenarioWithActions(omit(state.scenario, 'beats', 'title', 'about'), currentTimeline(end));
   // A later edit of the scene could not take a speaker's note out of this copy.
   const scenario = canonicalScenario(await discloseScenario(run, 'students'));
-  const first = listLineage(state).find(({ parent }) => parent === original.id) ?? currentBranch(state);
+  const first = listLineage(state).find(({ parent }) => parent === original.id) ?? getCurrentBranch(state);
   const whatIf: ClassWhatIf = {
     id: hash64(`${state.runId} ${first.id}`).slice(0, 8),
     stop: findLeftStop(state, original),
@@ -129,7 +130,7 @@ function describe(end: AppState, original: Branch): Pick<ClassWhatIf, 'title' | 
   const texts = getTexts(end.language);
   const context = { texts, name: getCurrentNamer(end) };
   const { tag, above } = describeWhatIf(end, original, context);
-  const isQuestion = tag === texts.scenePlayback.whatIf && above !== currentBranch(end).name;
+  const isQuestion = tag === texts.scenePlayback.whatIf && above !== getCurrentBranch(end).name;
   const title = isQuestion ? texts.scenePlayback.inFull(above) : above;
   const outcome = describeWhatIfOutcome(end, context)?.sentences.join(texts.betweenSentences) ?? '';
   return { title: title.slice(0, MAX_TITLE_LENGTH), outcome: outcome.slice(0, MAX_OUTCOME_LENGTH) };

@@ -2,7 +2,8 @@ import { lazyModule } from '#base/lazy-module.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
-import { appStore, isPresentationMode, isProjectorWindow } from '#page/store/store.ts';
+import { isPresentationMode, isProjectorWindow } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 

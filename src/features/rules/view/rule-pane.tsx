@@ -9,7 +9,7 @@ import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useFollowUp } from '#page/scene/follow-up.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { useAppState, useAppStateShallow } from '#page/store/hooks.ts';
-import { isPresentationMode, isProjectorWindow } from '#page/store/store.ts';
+import { isPresentationMode, isProjectorWindow } from '#page/store/selectors.ts';
 import { useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import { getRuleCompletions, type ParsedRule, parseRule } from '#scenario/conditions/rule.ts';
 import { findCustomDeviation } from '#story/custom-rules.ts';

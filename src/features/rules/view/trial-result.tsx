@@ -12,7 +12,7 @@ import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { useFollowUp } from '#page/scene/follow-up.ts';
 import { openShare } from '#page/sharing/open-share.ts';
 import { useAppState } from '#page/store/hooks.ts';
-import { isPresentationMode } from '#page/store/store.ts';
+import { isPresentationMode } from '#page/store/selectors.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { formatChoiceLabel } from '#scenario/choice-labels.ts';
 import { describeEvidence, describeVerdict } from '../describe.ts';

@@ -3,7 +3,8 @@ import { askWhyNot } from '#page/layout/panes.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
 import { getRunRules } from '#page/store/current-run.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { listScriptReleases } from '#timeline/source-map.ts';
 import type { Effect } from '../describe/offers.ts';
 

@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
 import type { WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { useJob } from '#page/hooks/use-job.ts';
-import { isRunLong } from '#page/store/store.ts';
+import { isRunLong } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { SLICE_MS } from '#scheduler/run-job.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { type ActingOptions, WhyNotForecast } from '../model/forecast.ts';
@@ -20,6 +21,6 @@ export function useWhyNotForecast(
   const start = useMemo(() => () => outlook.work, [outlook]);
   // Run the first slice during render, which usually completes the forecast. Not in a long run, where computing the
   // answer has already used up the frame.
-  useJob(start, { isPaused, renderSliceMs: isRunLong() ? 0 : SLICE_MS });
+  useJob(start, { isPaused, renderSliceMs: isRunLong(appStore.getState()) ? 0 : SLICE_MS });
   return outlook;
 }

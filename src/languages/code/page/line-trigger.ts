@@ -1,6 +1,6 @@
 import { weakMemoize } from '#base/memoize.ts';
 import { isAwaitingAnswer } from '#page/scene/quiz.ts';
-import { currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
 import { getCurrentNamer } from '#page/store/texts.ts';
 import type { AppState, BreakpointTrigger } from '#page/store/types.ts';
 import { isSmallProtocol } from '#scenario/types.ts';

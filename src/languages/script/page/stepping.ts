@@ -1,7 +1,8 @@
 import { playStep } from '#page/scene/played-step.ts';
 import { findStopByIndex, getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { chooseScriptLine, getStepAfterLine, getSteppedLine } from '#page/store/script/script.ts';
-import { appStore, currentTimeline, seekToCursor } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore, seekToCursor } from '#page/store/store.ts';
 
 /** Moves through a script by its lines while it is edited. */
 

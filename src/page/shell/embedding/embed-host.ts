@@ -13,7 +13,9 @@ import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts } from '#texts/index.ts';
 import { isActionRefusal } from '#timeline/changes.ts';
 import { openScenarioFile } from '../../sharing/open-file.ts';
-import { appStore, currentTimeline, isEmbedded, waitForSeekToFinish } from '../../store/store.ts';
+import { waitForSeekToFinish } from '../../store/change-place.ts';
+import { currentTimeline, isEmbedded } from '../../store/selectors.ts';
+import { appStore } from '../../store/store.ts';
 
 /** A message from the embedding page (docs/guides/embedding.md), sent by src/package/element.ts. */
 interface HostCommand {
@@ -47,7 +49,7 @@ export function listenToEmbeddingPage(): void {
     last = last.then(async () => {
       const message = await runHostCommand(data as HostCommand).catch(String);
       if (message !== null) post((data as HostCommand).isFirst === true ? 'refused' : 'problem', { message });
-      await waitForSeekToFinish();
+      await waitForSeekToFinish(appStore);
     });
   };
   addEventListener('message', onMessage, { signal: getPageSignal() });

@@ -6,7 +6,9 @@ import { getTexts } from '#texts/index.ts';
 import { type ActionReplacements, replaceActionsInRun } from '#timeline/editing/edit.ts';
 import { findLapsedActions, toLeftOutLapse } from '#timeline/editing/lapsed-actions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { appStore, currentBranch, currentTimeline } from '../store.ts';
+import { getCurrentBranch } from '../current-run.ts';
+import { currentTimeline } from '../selectors.ts';
+import { appStore } from '../store.ts';
 
 /** The notice names this many lapsed actions. The pins mark all of them. */
 const MAX_NAMED_LAPSES = 3;
@@ -46,7 +48,7 @@ export class ActionEdit {
   async reportLapses(): Promise<void> {
     const { original, shown } = this;
     if (shown === original) return;
-    const sentences = await describeLapses(original, shown, currentBranch(appStore.getState()).forkStep);
+    const sentences = await describeLapses(original, shown, getCurrentBranch(appStore.getState()).forkStep);
     const state = appStore.getState();
     if (sentences.length === 0 || currentTimeline(state) !== shown) return;
     state.setNotice({ kind: 'info', text: sentences.join(getTexts(state.language).betweenSentences) });

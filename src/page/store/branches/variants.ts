@@ -4,9 +4,10 @@ import { validateScenario } from '#scenario/validate.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts } from '#texts/index.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
-import { findOriginalSceneBranch } from '../current-run.ts';
+import { findOriginalSceneBranch, getCurrentBranch } from '../current-run.ts';
 import { isSceneEdited } from '../scene/edited-scene.ts';
-import { appStore, currentBranch, currentTimeline } from '../store.ts';
+import { currentTimeline } from '../selectors.ts';
+import { appStore } from '../store.ts';
 import type { AppState } from '../types.ts';
 import { describeLapses } from './action-edit.ts';
 import { compareWith } from './comparison.ts';
@@ -19,7 +20,7 @@ type ScenarioChange = (scenario: Scenario) => Scenario;
  */
 export function openVariant(change: ScenarioChange, name: string): readonly ScenarioProblem[] {
   const { scenario, playing, openVariantBranch, play } = appStore.getState();
-  const original = currentBranch(appStore.getState());
+  const original = getCurrentBranch(appStore.getState());
   const variant = createVariant(scenario, original.timeline, change);
   if (!variant.ok) return variant.error;
   const misfits = listMisfitStops(appStore.getState(), variant.value.scenario);
@@ -57,7 +58,7 @@ export function showVariantBeside(
   names: readonly [current: string, variant: string],
 ): readonly ScenarioProblem[] {
   const state = appStore.getState();
-  const { id, timeline } = currentBranch(state);
+  const { id, timeline } = getCurrentBranch(state);
   state.renameBranch(id, names[0], true);
 
   const variant = createVariant(state.scenario, timeline, change);

@@ -5,7 +5,8 @@ import type { QueryHit } from '#timeline/query-scan.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { hasStops } from '../current-run.ts';
 import { extendTimeline } from '../playback/playhead.ts';
-import { appStore, currentTimeline, isPresentationMode } from '../store.ts';
+import { currentTimeline, isPresentationMode } from '../selectors.ts';
+import { appStore } from '../store.ts';
 import type { AppState, Breakpoint, BreakpointTrigger } from '../types.ts';
 import { isDebuggerShown } from '../view/pane-choice.ts';
 

@@ -3,7 +3,7 @@ import { listChangingFields, listOperands } from '#scenario/conditions/operands.
 import { listServerNames } from '#scenario/conditions/server-names.ts';
 import { getTexts } from '#texts/index.ts';
 import { findHitsBetween, getHitScan, getQueryScopeAt } from '#timeline/query-scan.ts';
-import { currentTimeline } from '../store.ts';
+import { currentTimeline } from '../selectors.ts';
 import { getCurrentNamer } from '../texts.ts';
 import type { AppState, BreakpointTrigger } from '../types.ts';
 import { getQueryServers } from './query-servers.ts';

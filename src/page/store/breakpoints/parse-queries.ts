@@ -1,7 +1,7 @@
 import { parseClaim, parseCondition, parseQuery, type Query } from '#scenario/conditions/compile.ts';
 import type { LineTarget } from '#timeline/line-target.ts';
 import { lineBreakpointsPort } from '../ports.ts';
-import { currentTimeline } from '../store.ts';
+import { currentTimeline } from '../selectors.ts';
 import { getCurrentNamer } from '../texts.ts';
 import type { AppState, BreakpointTrigger, DebugQueries } from '../types.ts';
 import { createBreakpoint } from './breakpoints.ts';

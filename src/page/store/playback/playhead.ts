@@ -438,3 +438,6 @@ export class Playhead {
 function expectsViolations(state: AppState): boolean {
   return getCurrentRun(state).kind === 'task' && state.scenario.broken !== undefined;
 }
+
+/** The app's store, with the playhead that moves its cursor. */
+export type AppStoreApi = StoreApi<AppStore> & { readonly playhead: Playhead };

@@ -1,7 +1,8 @@
 import { findScriptLine } from '#timeline/source-map.ts';
 import { getCurrentRun, getRunRules, hasStops } from '../current-run.ts';
 import { getLastReachedStop, getRunningLineStop } from '../scene/scene-stops.ts';
-import { appStore, currentTimeline, isEmbedded, isPresentationMode, isProjectorWindow } from '../store.ts';
+import { currentTimeline, isEmbedded, isPresentationMode, isProjectorWindow } from '../selectors.ts';
+import { appStore } from '../store.ts';
 import type { AppState } from '../types.ts';
 import { isDebuggerShown } from '../view/pane-choice.ts';
 

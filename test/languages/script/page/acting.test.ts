@@ -8,10 +8,12 @@ import { goToLine } from '#languages/script/page/stepping.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { listEditCommands } from '#page/commands/edit-commands.ts';
 import { createCommandContext } from '#page/store/command.ts';
+import { getCurrentBranch } from '#page/store/current-run.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { closeScriptEditor, getScriptLine, getStepAfterLine } from '#page/store/script/script.ts';
-import { appStore, changePlace, currentBranch, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore, changePlace } from '#page/store/store.ts';
 import { findReceivedAt } from '#timeline/editing/move.ts';
 import { copyPlaceThroughJson, openRun } from '../../../page/page.tsx';
 
@@ -52,7 +54,7 @@ it.each([true, false])('writes a crash as a line, and undoes it (editor open: %s
   performActions({ do: 'crash', server: 3 });
 
   expect(getState().scriptDraft).toBe(STALE.replace('x=1', 'x=1\nC crashes'));
-  expect(currentBranch(getState()).parent).toBeNull();
+  expect(getCurrentBranch(getState()).parent).toBeNull();
   expect(getDraft(getText()).script?.lines.at(-1)).toMatchObject({ text: 'B wins', status: 'refused' });
   expect(getState().notice?.text).toContain('line 7: “B wins”');
 
@@ -172,7 +174,7 @@ it.each<[ServerEdit, string]>([
 
 it('starts a what-if for a decision that no line forces', () => {
   runStoryCommand(findArrival('AppendEntriesRequest 1 2'), 'decide.logMatchingCheck.false');
-  expect([getText(), currentBranch(getState()).parent]).toEqual([STALE, 1]);
+  expect([getText(), getCurrentBranch(getState()).parent]).toEqual([STALE, 1]);
 });
 
 it('keeps the later lines when a message is dropped', () => {
@@ -206,7 +208,7 @@ it('starts a what-if for an action that no line can say, and tells from which li
   expect(canDragStep(currentTimeline(getState()), step)).toBe(true);
 
   performActions({ do: 'setClock', server: 1, ratePpm: 500_000 });
-  expect([getText(), currentBranch(getState()).parent]).toEqual([STALE, 1]);
+  expect([getText(), getCurrentBranch(getState()).parent]).toEqual([STALE, 1]);
   expect(findFirstDepartedLine(STALE, getState())).toBe(5);
   expect(canDragStep(currentTimeline(getState()), step)).toBe(false);
 });

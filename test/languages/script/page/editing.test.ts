@@ -24,7 +24,8 @@ import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { savedScripts } from '#page/store/saved-work.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { allowMotion, openRun } from '../../../page/page.tsx';
 import { startTestPage } from '../../../page/test-page.ts';
 

@@ -2,7 +2,8 @@ import { useStore } from 'zustand';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useAppState } from '#page/store/hooks.ts';
-import { appStore, currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
+import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { editStore } from './edit-store.ts';
 

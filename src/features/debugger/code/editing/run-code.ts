@@ -6,11 +6,12 @@ import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { listChangedSettings } from '#page/commands/settings-form.ts';
 import { describeLapses } from '#page/store/branches/action-edit.ts';
 import { getBranchScenario, withCurrentBranch } from '#page/store/branches/branching.ts';
-import { getCodeExercise, getExampleRun, getRunRules } from '#page/store/current-run.ts';
+import { getCodeExercise, getCurrentBranch, getExampleRun, getRunRules } from '#page/store/current-run.ts';
 import { MAX_SYNC_SEEK_STEPS } from '#page/store/playback/look-ahead.ts';
 import { clampCursorToRun } from '#page/store/playback/playhead.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
-import { appStore, currentBranch, currentTimeline, isPresentationMode, keepEditedScene } from '#page/store/store.ts';
+import { currentTimeline, isPresentationMode } from '#page/store/selectors.ts';
+import { appStore, keepEditedScene } from '#page/store/store.ts';
 import type { AppState, Branch, RunCursor, RunDocument } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { interpreterPort } from '#scenario/code.ts';
@@ -151,7 +152,7 @@ export function runAfterDelay(delayMs: number, run: () => void): void {
 
 /** Whether the run is its script and nothing else. A what-if may have settings that the script does not state. */
 function followsScript(state: AppState): boolean {
-  const { parent, isDetour = false } = findUneditedBranch(state) ?? currentBranch(state);
+  const { parent, isDetour = false } = findUneditedBranch(state) ?? getCurrentBranch(state);
   return (parent === null || isDetour) && findScriptEnd(currentTimeline(state).spec) !== null;
 }
 

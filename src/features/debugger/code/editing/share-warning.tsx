@@ -2,7 +2,7 @@ import { compileProgram } from '#languages/code/model/program.ts';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { ValidationErrorList } from '#page/controls/modal-dialog.tsx';
 import { useAppState } from '#page/store/hooks.ts';
-import { currentTimeline } from '#page/store/store.ts';
+import { currentTimeline } from '#page/store/selectors.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { useDraft } from './edit-store.ts';
 
