@@ -77,7 +77,7 @@ const served = {
   codeSplitting: {
     includeDependenciesRecursively: false,
     groups: [
-      chunkGroup('preview-frame', 16, 'page/preview/show-preview.ts'),
+      chunkGroup('show-preview', 16, 'page/preview/show-preview.ts'),
       createSharedGroup('engine', 15, PAGE_AND_PREVIEW, ENGINE_MODULES),
       createSharedGroup('picture', 14, PAGE_AND_PREVIEW),
       chunkGroup('run-preview', 13, 'page/preview/run-preview.ts'),

@@ -1,3 +1,4 @@
+import { useQuizContext } from './quiz/quiz-context.ts';
 import './pictures.css';
 import { useEffect, useState } from 'react';
 import { Button } from '#page/controls/button.tsx';
@@ -8,7 +9,7 @@ import { SlideText } from '#page/shell/slide/slide-view.tsx';
 import { useAppState } from '#page/store/hooks.ts';
 import { sceneHasQuestions } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
-import { useFeatureTexts, useScenarioTitle, useTextContext } from '#page/store/texts.ts';
+import { useFeatureTexts, useScenarioTitle } from '#page/store/texts.ts';
 import { getPageBaseUrl, isLocalUrl } from '#page/store/view/page-url.ts';
 import { formatSceneLink } from '#scenario/links/scene-link.ts';
 import type { FigureName } from './formats/picture.ts';
@@ -37,7 +38,7 @@ export type PrintJob =
 
 /** The dialog section for printing the current scene's stops. */
 export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob) => void }) {
-  const context = useTextContext();
+  const context = useQuizContext();
   const title = useScenarioTitle();
   const { handout } = useFeatureTexts(getPicturesTexts).figures;
   const [view, setView] = useState<FigureName | null>(null);

@@ -1,4 +1,5 @@
 import { isSmallProtocol } from '#scenario/types.ts';
+import { type QuizContext, useQuizContext } from './quiz/quiz-context.ts';
 import './pictures.css';
 import { useEffect, useMemo, useState } from 'react';
 import { escapeHtml } from '#base/escape-html.ts';
@@ -19,7 +20,7 @@ import type { FeatureSlotProps } from '#page/store/feature.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { toItemOrigin } from '#page/store/scene/stop-selection.ts';
 import { appStore } from '#page/store/store.ts';
-import { createSceneTextLocalizer, type PageTextContext, useFeatureTexts, useTextContext } from '#page/store/texts.ts';
+import { createSceneTextLocalizer, useFeatureTexts } from '#page/store/texts.ts';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '#page/store/view/page-url.ts';
 import { getItemName, type Lecture, type Playlist, type Slide } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
@@ -238,7 +239,7 @@ function SchedulePlan({
 
 /** Returns each scene's stops, questions and story, or null until all scenes have been simulated. */
 function useSimulatedScenes(list: Playlist): readonly SimulatedScene[] | null {
-  const [context] = useState(useTextContext());
+  const [context] = useState(useQuizContext());
   const [scenes, setScenes] = useState<readonly SimulatedScene[] | null>(null);
   useEffect(() => {
     void loadWithRetry('scene', () => runJob(simulateScenes(list, context))).then(setScenes);
@@ -246,7 +247,7 @@ function useSimulatedScenes(list: Playlist): readonly SimulatedScene[] | null {
   return scenes;
 }
 
-async function* simulateScenes(list: Playlist, context: PageTextContext): AsyncJob<readonly SimulatedScene[]> {
+async function* simulateScenes(list: Playlist, context: QuizContext): AsyncJob<readonly SimulatedScene[]> {
   const all: SimulatedScene[] = [];
   for (const item of list) {
     const whatIfs = yield* buildPrintedWhatIfs(item.whatIfs ?? [], context);

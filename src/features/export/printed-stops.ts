@@ -25,6 +25,7 @@ import { loadProtocol } from '#scenario/protocols.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
 import { listMessageTransits } from '#timeline/history/message-transits.ts';
 import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from './formats/picture.ts';
+import type { QuizContext } from './quiz/quiz-context.ts';
 import type { QuizItem } from './quiz/quiz-item.ts';
 import { buildQuizItems } from './quiz/quiz-items.ts';
 
@@ -51,7 +52,7 @@ const STRIP_PICTURE_WIDTH = 400;
  */
 export async function buildPrintedStops(
   state: AppState,
-  context: PageTextContext,
+  context: QuizContext,
   view: FigureName | null,
   isStrip: boolean,
 ): Promise<readonly PrintedStop[]> {

@@ -19,7 +19,7 @@ export function describeInheritedCuts(
   const isReplaced = timeline.appliedActions.some(
     (applied) => applied.action.do === 'partition' && forkStep < applied.step && applied.step <= step,
   );
-  if (isReplaced) return null;
+  if (isReplaced || step < forkStep) return null;
 
   const atFork = timeline.worldAt(forkStep);
   const now = timeline.worldAt(step);

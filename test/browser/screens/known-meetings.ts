@@ -123,6 +123,21 @@ const MEETINGS: Record<string, Partial<Ingredients>> = {
   'five watches': { isTouch: false, debugger: { tab: 'code', list: 'watches' }, sizes: [[1280, 800]] },
   'a poll on a split vote': poll('split-vote'),
   'a poll on a shared voter': poll('shared-voter'),
+  'a poll with long choices': { ...poll('connected-majority'), sizes: [[1280, 800]] },
+  'a note above a script of nine servers': {
+    kind: 'script',
+    address: NINE_IN_SCRIPT,
+    received: { title: '', notes: ['Why does S2 not get x=1, although the leader has sent it? '.repeat(3)] },
+    sizes: [[390, 664]],
+  },
+  'a question above five watches': {
+    kind: 'scene',
+    address: '#/scene/committing-own-term?stop=1',
+    advances: 3,
+    isChinese: true,
+    debugger: { tab: 'story', list: 'watches' },
+    sizes: [[768, 1024]],
+  },
   'a poll on an index': poll('safe-to-apply'),
   'a what-if above the timeline’s tools': {
     ...poll('two-leaders'),

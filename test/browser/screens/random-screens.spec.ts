@@ -31,7 +31,8 @@ for (const { name, ingredients } of [...RANDOM, ...KNOWN_MEETINGS]) {
 
       for (const viewport of viewports) {
         await page.setViewportSize(viewport);
-        if (ingredients.isOnTimeline) await page.getByRole('slider').first().hover();
+        const isTimelineCovered = (await page.locator('dialog:modal').count()) > 0;
+        if (ingredients.isOnTimeline && !isTimelineCovered) await page.getByRole('slider').first().hover();
         const measurements = await measure(page);
         const faults = auditScreen(measurements);
         const path = `.cache/random-screens/${name.replaceAll(' ', '-')}-${viewport.width}x${viewport.height}.png`;

@@ -2,6 +2,7 @@ import { render } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { PrintJobView } from '#features/export/handout.tsx';
 import { buildPrintedStops, type PrintedStop, splitQuestionsIntoSheets } from '#features/export/printed-stops.ts';
+import { getPicturesTexts } from '#features/export/texts/index.ts';
 import { en } from '#texts/en/index.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
@@ -11,7 +12,11 @@ import { anyOf } from '../../text-patterns.ts';
 async function stripOf(id: string) {
   await openSceneAt(id);
   await loadProtocolTexts('en');
-  const words = { texts: en, localize: (text: unknown) => String(text), name: getHostNamer(app().scenario) };
+  const words = {
+    texts: getPicturesTexts('en'),
+    localize: (text: unknown) => String(text),
+    name: getHostNamer(app().scenario),
+  };
   const stops = await buildPrintedStops(app(), words, null, true);
   return stops.flatMap(({ pictures }) => pictures.slice(-1));
 }
@@ -49,7 +54,11 @@ it('does not repeat a long narration at each stop', async () => {
 
 async function handoutOf(id: string): Promise<readonly PrintedStop[]> {
   await openSceneAt(id);
-  const words = { texts: en, localize: (text: unknown) => JSON.stringify(text), name: getHostNamer(app().scenario) };
+  const words = {
+    texts: getPicturesTexts('en'),
+    localize: (text: unknown) => JSON.stringify(text),
+    name: getHostNamer(app().scenario),
+  };
   return buildPrintedStops(app(), words, 'logs', false);
 }
 

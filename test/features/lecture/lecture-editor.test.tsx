@@ -153,11 +153,13 @@ it('keeps this tab’s branches beside a run that another tab has changed', asyn
   await renderEditor([scene('split-vote')]);
   await userEvent.type(field(author.sceneTitle), ' here');
   act(() => app().renameBranch(app().branchId, 'my try', false));
+  act(() => app().editRemarks({ sharedMoment: { title: 'Look', branchId: app().branchId, cursor: app().cursor } }));
   const { editId } = app();
   act(() => writeFromOtherTab((text) => text.replace('"raftlight":1', '"raftlight":1,"clients":3')));
   await settle();
 
   expect([app().scenario.clients, app().branches[0]?.name]).toEqual([3, 'my try']);
+  expect(app().sharedMoment?.title).toBe('Look');
   // A new edit would get a history entry, in place of those to which Forward leads.
   expect(app().editId).toBe(editId);
 });

@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { QuizItem } from '#features/export/quiz/quiz-item.ts';
 import { buildQuizItems } from '#features/export/quiz/quiz-items.ts';
+import { getPicturesTexts } from '#features/export/texts/index.ts';
 import { QuestionSheet } from '#features/practise/view/question-sheet.tsx';
 import { SceneQuestionList } from '#features/practise/view/questions.tsx';
 import { getActiveQuestion } from '#page/scene/quiz.ts';
@@ -12,12 +13,11 @@ import LivePicture from '#page/shell/live-picture.tsx';
 import { parseScenario } from '#scenario/parse.ts';
 import { en } from '#texts/en/index.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
-import { getTexts } from '#texts/index.ts';
 import { app, applyActions, goToNextStop, openSceneAt, timeline } from '../../page/page.tsx';
 
 function items() {
   const words = {
-    texts: getTexts('en'),
+    texts: getPicturesTexts('en'),
     localize: (text: string | { en: string }) => (typeof text === 'string' ? text : text.en),
   };
   return buildQuizItems(app(), { ...words, name: getHostNamer(app().scenario) });

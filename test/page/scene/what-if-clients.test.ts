@@ -1,9 +1,13 @@
 import { expect, it } from 'vitest';
+import { at } from '#base/assert.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { applySettings } from '#page/commands/apply-settings.ts';
 import { goToAdjacentRow } from '#page/scene/row-stepping.ts';
+import { listOwnActions } from '#page/scene/what-if-changes.ts';
+import { capturePlace } from '#page/store/store.ts';
+import { restorePlace, serializePlace } from '#page/store/stored-place.ts';
 import { en } from '#texts/en/index.ts';
 import { app, seekStep, timeline, world } from '../page.tsx';
 import { presentScene, readWhatIf } from './what-ifs.ts';
@@ -85,4 +89,11 @@ it('compares a what-if under another rule with the scene itself', async () => {
   await presentScene('two-leaders');
   applySettings((scenario) => ({ ...scenario, broken: ['failWhenDeposed'] }), 'bug');
   expect(readEnding()).toMatch(/C1 sent x=8 and was told “failed”; without the change, it was told “unknown”\.$/);
+});
+
+it('has no actions of its own while a reload has left it before its fork', async () => {
+  await presentScene('two-leaders');
+  performActions({ do: 'hold', message: seekToMessage('ClientResponse') });
+  const reloaded = { ...app(), ...restorePlace(serializePlace(capturePlace())) };
+  expect(listOwnActions(reloaded, at(reloaded.branches, 0))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import type { Texts } from '#texts/texts.ts';
+import type { PicturesTexts } from '../texts/index.ts';
 
 const PARENTHESIS = / ?[(（][^)）]*[)）]/g;
 const AFTER_SENTENCE = /(?<=[.?!] |[。？！])/;
@@ -7,7 +7,7 @@ const AFTER_SENTENCE = /(?<=[.?!] |[。？！])/;
  * Removes the parentheses and sentences in which a scene of the library explains its picture. "S1 has a snapshot (the
  * grey block). The lock marks a committed entry." becomes "S1 has a snapshot."
  */
-export function removePictureRemarks(text: string, { premises }: Texts): string {
+export function removePictureRemarks(text: string, { premises }: PicturesTexts): string {
   const phrases = premises.picturePhrases.split('|');
   const isAboutPicture = (part: string): boolean => phrases.some((phrase) => part.includes(phrase));
 

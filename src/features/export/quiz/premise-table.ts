@@ -1,5 +1,4 @@
 import type { HiddenValues, ServerValue } from '#analysis/questions/hidden-values.ts';
-import type { PageTextContext } from '#page/store/texts.ts';
 import { describeRole } from '#picture/cluster/hosts.ts';
 import { formatEntryLabel } from '#picture/logs/entry-label.ts';
 import { formatStateMachine, type LogRowData, listLogRows } from '#picture/logs/log-facts.ts';
@@ -8,11 +7,12 @@ import { entriesOf, type Log } from '#raft/log.ts';
 import type { TableColumn } from '#scenario/types.ts';
 import { formatMembers } from '#texts/describe/premises.ts';
 import type { ClusterView } from '#timeline/cluster-view.ts';
+import type { QuizContext } from './quiz-context.ts';
 import type { Premise } from './quiz-item.ts';
 
 /** The servers and their logs as a table of plain text, for an exported question. */
 
-interface TableInput extends PageTextContext {
+interface TableInput extends QuizContext {
   readonly view: ClusterView;
   readonly hidden: HiddenValues;
   /** The columns that the scene asks for. */
@@ -101,7 +101,7 @@ function listStateColumns(servers: readonly LogRowData[], input: TableInput): Co
   return columns;
 }
 
-function describeCondition({ member, isUp, isPaused }: LogRowData, { texts }: PageTextContext): string {
+function describeCondition({ member, isUp, isPaused }: LogRowData, { texts }: QuizContext): string {
   const role = describeRole(member.raft, isUp, texts);
   return isPaused ? role + texts.common.signs.part + texts.common.paused : role;
 }
@@ -122,6 +122,6 @@ function describeEntry(log: Log, index: number, input: TableInput): string {
   return label === '' ? String(term) : String(term) + texts.common.signs.colon + label;
 }
 
-function describeConfiguration(configuration: Configuration, context: PageTextContext): string {
+function describeConfiguration(configuration: Configuration, context: QuizContext): string {
   return configuration.voters.length === 0 ? EMPTY_CELL : formatMembers(configuration, context);
 }

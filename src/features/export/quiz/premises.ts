@@ -9,7 +9,6 @@ import { groupBy } from '#base/arrays.ts';
 import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import { type ClusterEnvelope, ELECTION_TIMER } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
-import type { PageTextContext } from '#page/store/texts.ts';
 import { listNotRaftReasons } from '#picture/not-raft.ts';
 import { DEFAULT_SWITCHES, SWITCH_NAMES } from '#raft/switches.ts';
 import { interpreterPort } from '#scenario/code.ts';
@@ -22,6 +21,7 @@ import { describeCuts } from '#texts/describe/premises.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { buildPremiseTable } from './premise-table.ts';
+import type { QuizContext } from './quiz-context.ts';
 import type { Premise, QuizItem } from './quiz-item.ts';
 
 /** Says what the reader of an exported question would have seen on the page. */
@@ -35,10 +35,7 @@ interface AskedQuestion {
   readonly revealStep: number;
 }
 
-export function buildPremises(
-  question: AskedQuestion,
-  context: PageTextContext,
-): Pick<QuizItem, 'premises' | 'caveat'> {
+export function buildPremises(question: AskedQuestion, context: QuizContext): Pick<QuizItem, 'premises' | 'caveat'> {
   const { scenario, timeline, stop, askedStep } = question;
   const labels = context.texts.premises;
   const steps = describeSteps(question, context);
@@ -73,11 +70,7 @@ function toParagraph(text: string): Premise[] {
 }
 
 /** The state that a script begins with is given, so none of it is hidden. Null if all servers begin empty. */
-function buildStartingTable(
-  heading: string,
-  { timeline, stop }: AskedQuestion,
-  context: PageTextContext,
-): Premise | null {
+function buildStartingTable(heading: string, { timeline, stop }: AskedQuestion, context: QuizContext): Premise | null {
   const view = new ClusterView(timeline.spec, timeline.worldAt(0));
   const isEmpty = view.serverIds.every((id) => view.server(id)?.currentTerm === 0);
   if (stop.parts === undefined || isEmpty) return null;
@@ -88,7 +81,7 @@ function buildStartingTable(
 function describeRules(
   { scenario, timeline, askedStep }: AskedQuestion,
   view: ClusterView,
-  context: PageTextContext,
+  context: QuizContext,
 ): Premise {
   const { premises, topbar, common } = context.texts;
   const broken = listNotRaftReasons(scenario, timeline, askedStep, context.texts, true);
@@ -110,7 +103,7 @@ function describeRules(
 }
 
 /** An action can change the switches of single servers during a run. */
-function describeSwitches(view: ClusterView, { texts, name }: PageTextContext): string[] {
+function describeSwitches(view: ClusterView, { texts, name }: QuizContext): string[] {
   const { switches, options } = texts.dialogs.settings;
   const settings: string[] = [];
 
@@ -129,7 +122,7 @@ function describeSwitches(view: ClusterView, { texts, name }: PageTextContext): 
   return settings;
 }
 
-function describeSteps({ earlierStops, stop }: AskedQuestion, context: PageTextContext): Premise[] {
+function describeSteps({ earlierStops, stop }: AskedQuestion, context: QuizContext): Premise[] {
   const { steps, scriptSteps } = context.texts.premises;
   const told = earlierStops.map((earlier) => describeStep(earlier, context));
   // One line can act and then ask.
@@ -140,7 +133,7 @@ function describeSteps({ earlierStops, stop }: AskedQuestion, context: PageTextC
 }
 
 /** Leaves out a script's checks and verdicts, which state what a question may ask. */
-function describeStep(stop: RunStop, { texts, localize }: PageTextContext): string {
+function describeStep(stop: RunStop, { texts, localize }: QuizContext): string {
   if (stop.parts === undefined) return localize(stop.text);
 
   const { action, said, question } = stop.parts;
@@ -156,7 +149,7 @@ function describeStep(stop: RunStop, { texts, localize }: PageTextContext): stri
 }
 
 /** A script's steps do not say which messages are left over. A timed scene's own texts name those that matter. */
-function describeMessages(view: ClusterView, { parts }: RunStop, { texts, name }: PageTextContext): Premise[] {
+function describeMessages(view: ClusterView, { parts }: RunStop, { texts, name }: QuizContext): Premise[] {
   if (parts === undefined) return [];
 
   // A reply to a client would tell what is committed.
@@ -176,7 +169,7 @@ function describeAssumptions(
   view: ClusterView,
   { parts }: RunStop,
   hidden: HiddenValues,
-  { texts }: PageTextContext,
+  { texts }: QuizContext,
 ): string {
   if (parts === undefined) return '';
 

@@ -1,9 +1,10 @@
 import './printed-question.css';
 import { Children, type ReactNode } from 'react';
 import { fitsInQrCode, QrCode } from '#page/sharing/qr-code.tsx';
-import { useTexts } from '#page/store/texts.ts';
+import { useFeatureTexts, useTexts } from '#page/store/texts.ts';
 import { isLocalUrl } from '#page/store/view/page-url.ts';
 import { formatChoiceLabel } from '#scenario/choice-labels.ts';
+import { getPicturesTexts } from '../texts/index.ts';
 import type { Premise, QuizItem } from './quiz-item.ts';
 
 /** A question and its answer on paper, for handouts, worksheets and their keys. */
@@ -15,7 +16,7 @@ interface Props {
 
 /** `children` are pictures of the moment. */
 export function PrintedQuestion({ number, item, children }: Props & { readonly children?: ReactNode }) {
-  const { premises } = useTexts();
+  const { premises } = useFeatureTexts(getPicturesTexts);
   return (
     <li className="printed-item">
       <h3>{premises.question(number)}</h3>
@@ -71,7 +72,7 @@ function PrintedPremise({ premise }: { readonly premise: Premise }) {
 
 function AnswerSpace({ item }: Pick<Props, 'item'>) {
   const { choices, choiceLabels, key: answerKey } = item;
-  const { premises } = useTexts();
+  const { premises } = useFeatureTexts(getPicturesTexts);
   if (choices.length > 0)
     return Children.map(choices, (choice, index) => (
       <p>

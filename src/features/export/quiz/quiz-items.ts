@@ -7,7 +7,6 @@ import { discloseScenario } from '#page/sharing/disclosure.ts';
 import { findRevealByIndex, findStopByIndex, getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { isStopKept, skipsQuestions } from '#page/store/scene/stop-selection.ts';
 import { currentTimeline } from '#page/store/selectors.ts';
-import type { PageTextContext } from '#page/store/texts.ts';
 import type { AppState, ScenarioOrigin } from '#page/store/types.ts';
 import { getPageBaseUrl } from '#page/store/view/page-url.ts';
 import { getChoiceLabels } from '#scenario/choice-labels.ts';
@@ -18,6 +17,7 @@ import { deflateCompression } from '#scheduler/compression.ts';
 import { formatGuess, toCorrectGuess } from '#texts/describe/guess.ts';
 import { removePictureRemarks } from './picture-remarks.ts';
 import { buildPremises } from './premises.ts';
+import type { QuizContext } from './quiz-context.ts';
 import type { QuizAnswerKey, QuizItem } from './quiz-item.ts';
 
 interface SceneQuestion extends QuizItem {
@@ -25,7 +25,7 @@ interface SceneQuestion extends QuizItem {
 }
 
 /** Returns the questions that the current scene asks, with their answers, simulating the unmodified scene up to each reveal. */
-export async function buildQuizItems(state: AppState, context: PageTextContext): Promise<readonly SceneQuestion[]> {
+export async function buildQuizItems(state: AppState, context: QuizContext): Promise<readonly SceneQuestion[]> {
   await loadScriptStops(state.scenario);
   const scene = withUnmodifiedScene(state);
   // Links and premises need the run, although a script's keys do not.
@@ -58,7 +58,7 @@ export async function buildQuizItems(state: AppState, context: PageTextContext):
   );
 }
 
-function withoutPicture(context: PageTextContext): PageTextContext {
+function withoutPicture(context: QuizContext): QuizContext {
   return { ...context, localize: (text) => removePictureRemarks(context.localize(text), context.texts) };
 }
 
@@ -66,7 +66,7 @@ function describeSituation(
   scene: AppState,
   stop: RunStop,
   stopIndex: number,
-  context: PageTextContext,
+  context: QuizContext,
 ): Pick<QuizItem, 'premises' | 'caveat'> {
   const reached = getStopFinder(scene).all();
   const asked = findStopByIndex(getStopFinder(scene), stopIndex);
@@ -92,7 +92,7 @@ function buildAnswerKey(
   answer: CorrectAnswer | null,
   scene: AppState,
   stopIndex: number,
-  { name, texts }: PageTextContext,
+  { name, texts }: QuizContext,
 ): QuizAnswerKey | null {
   if (answer === null) return null;
   if (answer.kind === 'choice') return answer.right === null ? null : { kind: 'choice', right: answer.right };

@@ -90,14 +90,18 @@ export async function openEntry(lectureId: string, key?: string, amends = false)
 
 const withoutTexts = (scenario: Scenario) => omit(withStopsOrNone(scenario, []), 'title');
 
-/** Returns the stored scene with this tab's branches. They fit if only its texts have changed, and else stay beside it. */
-function keepOwnBranches(now: AppState, stored: Place, isSameRun: boolean): RunDocument {
-  const { branches, branchId } = getSceneState(now);
-  if (isSameRun) return { ...stored, branches, branchId };
+/**
+ * Returns the stored scene with this tab's branches and notes. They fit if only its texts have changed, and else stay
+ * beside it.
+ */
+function keepOwnWork(now: AppState, stored: Place, isSameRun: boolean): RunDocument {
+  const { branches, branchId, notes, sharedMoment } = getSceneState(now);
+  if (isSameRun) return { ...stored, branches, branchId, notes, sharedMoment };
 
   const { mainBranch, branchName } = getTexts(now.language).shell;
   const hasOwnBranches = branches.length > 1 || branches.some(({ name }) => name !== mainBranch);
-  return hasOwnBranches ? keepEarlierRuns(now, stored, branchName) : stored;
+  const hasRemarks = notes.length > 0 || sharedMoment !== stored.sharedMoment;
+  return hasOwnBranches || hasRemarks ? keepEarlierRuns(now, stored, branchName) : stored;
 }
 
 /** Replaces the open scene by its stored version, at the same stop. */
@@ -111,7 +115,7 @@ function followScene(entry: LectureEntry, item: SceneItem, place: Place): void {
   const isSameRun = isDeepEqual(withoutTexts(stored), withoutTexts(open));
   const followed: Place = {
     ...place,
-    ...keepOwnBranches(now, place, isSameRun),
+    ...keepOwnWork(now, place, isSameRun),
     runId: now.runId,
     scriptDraft: now.scriptDraft === null ? null : (place.scenario.script?.text ?? null),
     sceneEditor: place.source.kind === 'slide' ? place.sceneEditor : now.sceneEditor,

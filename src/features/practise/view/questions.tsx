@@ -3,8 +3,9 @@ import { Button } from '#page/controls/button.tsx';
 import { getSceneAnswerKey, persistedAnswers } from '#page/scene/answers.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { appStore } from '#page/store/store.ts';
-import { useHostNamer, useScenarioTitle, useSceneTextLocalizer, useTexts } from '#page/store/texts.ts';
+import { useScenarioTitle, useTexts } from '#page/store/texts.ts';
 import { closeRoute } from '#page/store/view/route.ts';
+import { useQuizContext } from '../../export/quiz/quiz-context.ts';
 import type { QuizItem } from '../../export/quiz/quiz-item.ts';
 import { buildQuizItems } from '../../export/quiz/quiz-items.ts';
 
@@ -48,7 +49,7 @@ export function SceneQuestionList() {
 
 /** Returns the current scene's questions, or null while they are being computed. */
 function useQuestions(): readonly QuizItemWithResult[] | null {
-  const context = { texts: useTexts(), localize: useSceneTextLocalizer(), name: useHostNamer() };
+  const context = useQuizContext();
   const [loading] = useState(() => buildQuizItems(appStore.getState(), context));
   const [items, setItems] = useState<readonly QuizItemWithResult[] | null>(null);
   useEffect(() => {

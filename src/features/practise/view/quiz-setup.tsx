@@ -6,9 +6,10 @@ import { withReplacedScenario } from '#page/scene/quiz.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { withLoadError } from '#page/store/resource-loading.ts';
 import { appStore } from '#page/store/store.ts';
-import { type PageTextContext, useFeatureTexts, useTextContext } from '#page/store/texts.ts';
+import { useFeatureTexts } from '#page/store/texts.ts';
 import type { AppState } from '#page/store/types.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
+import { type QuizContext, useQuizContext } from '../../export/quiz/quiz-context.ts';
 import { buildQuizItems } from '../../export/quiz/quiz-items.ts';
 import { DIFFICULTY_LEVELS, RANDOM_QUESTION_KINDS } from '../model/random/question.ts';
 import {
@@ -29,7 +30,7 @@ const QUESTIONS_PER_SHEET = 10;
 
 /** Lets the user choose a subject and difficulty, then start a quiz or generate a printable sheet of ten questions. */
 export function QuizSetupForm() {
-  const context = useTextContext();
+  const context = useQuizContext();
   const { randomQuestions, practise } = useFeatureTexts(getPractiseTexts);
   const { about, level } = useStore(quizStore);
   const [items, setItems] = useState<readonly SheetItem[]>([]);
@@ -79,7 +80,7 @@ export function QuizSetupForm() {
 async function generateSheetItems(
   state: AppState,
   first: RandomQuestionSource,
-  context: PageTextContext,
+  context: QuizContext,
 ): Promise<readonly SheetItem[]> {
   const items: SheetItem[] = [];
   let source = first;

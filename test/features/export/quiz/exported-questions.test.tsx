@@ -5,6 +5,8 @@ import { PrintedAnswer, PrintedQuestion } from '#features/export/quiz/printed-qu
 import { quizToCsv, quizToGift } from '#features/export/quiz/quiz-files.ts';
 import type { QuizItem } from '#features/export/quiz/quiz-item.ts';
 import { buildQuizItems } from '#features/export/quiz/quiz-items.ts';
+import { premises } from '#features/export/texts/en/premises.ts';
+import { getPicturesTexts } from '#features/export/texts/index.ts';
 import { openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { getActiveQuestion } from '#page/scene/quiz.ts';
@@ -16,7 +18,7 @@ import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { en } from '#texts/en/index.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
-import { getTexts, type Language } from '#texts/index.ts';
+import type { Language } from '#texts/index.ts';
 import { app, openSceneAt } from '../../../page/page.tsx';
 import { importGift } from './moodle.ts';
 
@@ -26,7 +28,7 @@ beforeEach(async () => {
 
 function exportOpenRun(language: Language = 'en') {
   const localize = createSceneTextLocalizer(language, undefined);
-  return buildQuizItems(app(), { texts: getTexts(language), localize, name: getHostNamer(app().scenario) });
+  return buildQuizItems(app(), { texts: getPicturesTexts(language), localize, name: getHostNamer(app().scenario) });
 }
 
 /** " / " separates the lines. */
@@ -79,9 +81,9 @@ it('gives a scene’s question the logs, and the commit indexes only if its stop
 });
 
 it.each([
-  ['who-resets-the-timer', en.premises.caveats.timing],
-  ['disk-and-network', en.premises.caveats.timing],
-  ['vector-clocks', en.premises.caveats.picture],
+  ['who-resets-the-timer', premises.caveats.timing],
+  ['disk-and-network', premises.caveats.timing],
+  ['vector-clocks', premises.caveats.picture],
   ['half-copied', null],
 ])('says whether the question of %s needs its link', async (scene, caveat) => {
   await openSceneAt(scene);

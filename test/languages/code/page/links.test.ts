@@ -1,5 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { buildQuizItems } from '#features/export/quiz/quiz-items.ts';
+import { getPicturesTexts } from '#features/export/texts/index.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { openScenarioFile } from '#page/sharing/open-file.ts';
 import { openUrlHash } from '#page/sharing/open-link.ts';
@@ -42,5 +43,7 @@ it('keeps the code in a saved file, and opens a bare script under Raft', async (
 it('gives the changed lines with an exported question', async () => {
   openScript('S1 wins\ncan S2 win?');
   const context = { ...createCommandContext(world(), app()), localize: createSceneTextLocalizer('en', undefined) };
-  expect(JSON.stringify(await buildQuizItems(app(), context))).toContain('− RequestVote: persist()');
+  expect(JSON.stringify(await buildQuizItems(app(), { ...context, texts: getPicturesTexts('en') }))).toContain(
+    '− RequestVote: persist()',
+  );
 });

@@ -1,5 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { buildQuizItems } from '#features/export/quiz/quiz-items.ts';
+import { getPicturesTexts } from '#features/export/texts/index.ts';
 import { openText } from '#languages/script/page/editing.ts';
 import { isVerdictPartHidden, showsLogAnswer } from '#languages/script/page/log-answer-state.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
@@ -133,7 +134,7 @@ it('keeps the stops of a scene that was made from a script, between its lines', 
 
 it('exports the questions of a script that is being edited, with their answers', async () => {
   openText(LESSON);
-  const items = await buildQuizItems(getState(), getTextContext());
+  const items = await buildQuizItems(getState(), { ...getTextContext(), texts: getPicturesTexts('en') });
   expect(items.map(({ question, right }) => [question, right])).toMatchSnapshot();
 });
 

@@ -1,3 +1,4 @@
 import { figures } from './figures.ts';
+import { premises } from './premises.ts';
 
-export const messages = { figures };
+export const messages = { figures, premises };

@@ -1,6 +1,6 @@
-import type { Texts } from '../texts.ts';
+import type { premises as english } from '../en/premises.ts';
 
-export const premises: Texts['premises'] = {
+export const premises: typeof english = {
   question: (number) => `第 ${number} 题`,
   picturePhrases: '箭头|弧|方框|方块|虚线|底色|锁标记|竖线|表中的一行|一列显示|表格中|表格不显示|见图|× 表示|最后一站',
   basicRaft: '服务器运行论文图 2 中的基本 Raft。',
@@ -19,13 +19,6 @@ export const premises: Texts['premises'] = {
   members: '配置',
   snapshot: '在快照中',
   snapshotEnd: (term) => `快照末尾，任期 ${term}`,
-  voters: (voters) => `投票者 ${voters}`,
-  joint: (old, voters) => `旧投票者 ${old}；新投票者 ${voters}`,
-  learners: (learners) => `学习者 ${learners}`,
-  leaders: (servers, count) => `${servers} ${count === 1 ? '' : '都'}在担任领导者。`,
-  membersAt: (servers, members) => `${servers} 的配置：${members}。`,
-  partition: (groups) => `网络已分区：${groups}。`,
-  cut: (from, to) => `从 ${from} 发往 ${to} 的消息会丢失。`,
   inFlight: '以下消息已发出，但尚未到达：',
   whoTakesPart: '除非步骤指明了服务器，选举和提交都涉及所有能联系到的服务器。',
   ownRole: '服务器的角色以它自己认为的为准。',
