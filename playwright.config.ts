@@ -61,7 +61,7 @@ export default defineConfig({
   // Generous timeouts, because the machine may be slow and busy.
   timeout: 180_000,
   expect: { timeout: 30_000 },
-  reporter: 'list',
+  reporter: [['list'], ['./scripts/lib/slowest-specs-reporter.ts']],
   // Serves the built page, so run `npm run build` first.
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --host 127.0.0.1 --port ${port} --strictPort`,

@@ -1,4 +1,6 @@
 import { defineConfig, type Plugin } from 'vitest/config';
+import type { Reporter } from 'vitest/node';
+import { formatSlowestFiles } from './scripts/lib/slowest-files.ts';
 import { scenes } from './scripts/lib/scenes.ts';
 
 /** Parses SVG. A `@vitest-environment` comment would restart a worker in the middle of the Node tests. */
@@ -55,6 +57,13 @@ const uncachedFolderImports: Plugin = {
   },
 };
 
+const slowestFiles: Reporter = {
+  onTestRunEnd(modules) {
+    const timings = modules.map((module) => ({ path: module.moduleId, ms: module.diagnostic().duration }));
+    console.log(formatSlowestFiles(timings));
+  },
+};
+
 // Separate from vite.config.ts, whose build plugins import the engine and take seconds to load.
 export default defineConfig(({ mode }) => {
   // An npm script cannot set a variable in a way that works in every shell, so it passes a mode instead.
@@ -75,6 +84,7 @@ export default defineConfig(({ mode }) => {
 
   return {
     test: {
+      ...(mode === 'heavy' && { reporters: ['minimal', slowestFiles] }),
       maxWorkers: '100%', // by default one core is left free, which is half of a small machine
       projects: projects.map((project) => ({
         plugins: [scenes(), uncachedFolderImports],

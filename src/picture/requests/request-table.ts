@@ -39,6 +39,8 @@ const MAX_NAME_LETTERS = 8;
 const MIN_WIDTHS = { sent: 56, answer: 74, fact: 156 };
 const MAX_ANSWER_WIDTH = 112;
 const MIN_INTERVAL_WIDTH = 120;
+/** Any narrower, the intervals would shrink to dots, and their heading would run into the next. */
+const MIN_STACKED_INTERVAL_WIDTH = 72;
 /** Room for the time of sending before an interval, and for a cross after it. */
 const INTERVAL_MARGINS = { left: 34, right: 12 };
 /** Sets the requests apart from the logs above them. */
@@ -175,7 +177,8 @@ export function layOutRequestTable(
 
   const wordsWidth = hasRoom ? answerWidth + factWidth : MIN_WIDTHS.fact - 2 * GAP;
   const answerX = Math.max(width - wordsWidth, sentEnd + (hasRoom ? MIN_INTERVAL_WIDTH + GAP : 0));
-  const axis = createAxis(rows, sentEnd, answerX - GAP / 2, input);
+  const hasAxis = answerX - sentEnd >= MIN_STACKED_INTERVAL_WIDTH;
+  const axis = hasAxis ? createAxis(rows, sentEnd, answerX - GAP / 2, input) : null;
   return { ...columns, axis, answerX, factX: hasRoom ? answerX + answerWidth : answerX, isStacked: !hasRoom };
 }
 
