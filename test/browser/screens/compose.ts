@@ -77,6 +77,9 @@ async function startWhatIf(page: Page, { kind }: Ingredients): Promise<void> {
     page,
     ':is(.action-servers > :not([aria-haspopup]), .action-restart):not([aria-disabled="true"])',
   );
+  // A what-if that starts while the scene plays to an answer goes on playing, and would never come to rest.
+  const isPlaying = await page.evaluate(() => window.raftlight.position().playing);
+  if (isPlaying) await clickIfPresent(page, `button:text-is("${en.scenePlayback.stopWatching}")`);
 }
 
 async function openDebugger(page: Page, { tab, list }: NonNullable<Ingredients['debugger']>): Promise<void> {
