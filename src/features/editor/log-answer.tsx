@@ -187,7 +187,7 @@ function BelowTable({ table, selected, wasClicked }: BelowTableProps) {
   );
 }
 
-/** Without a table, it asks the question. */
+/** The header above the table of verdicts. Without a table, it asks the question. */
 function Summary({ table }: { readonly table: LogTable | null }) {
   const texts = useFeatureTexts(getEditorTexts);
   const context = { name: useHostNamer(), texts };
@@ -260,7 +260,10 @@ function listNewCommands({ kept, lost }: EntryEndings, name: HostNamer, script: 
   return [...new Set(findCommands(lines.join('\n')))].filter((command) => !written.includes(command));
 }
 
-/** On a small screen the endings are below the fold, so they scroll into view once the user has chosen an entry. */
+/**
+ * Shows how the chosen entry can end. On a small screen the endings are below the fold, so they scroll into view once
+ * the user has chosen an entry.
+ */
 function Endings({ index, term, scrolls }: EntryId & { readonly scrolls: boolean }) {
   const texts = useFeatureTexts(getEditorTexts);
   const name = useHostNamer();

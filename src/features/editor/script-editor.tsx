@@ -44,7 +44,7 @@ function complete({ state, pos, explicit }: CompletionContext, texts: EditorText
   return { from: to - typed.length, options, filter: false };
 }
 
-/** After `break:`, the user may type what the rule does. */
+/** Returns the completions for a `break:` line, in which the user may also type what the rule does. */
 function completeRule(typed: string, texts: EditorTexts): Completion[] {
   const words = /^(?:br|bre|brea|break(?::(.*))?)$/i.exec(typed);
   if (words === null) return [];
@@ -98,7 +98,7 @@ function reportUpdate(update: ViewUpdate, onTyping: TypingListener): void {
 /** How long leaving the editor may block, so that what the user does next sees the whole text. */
 const MAX_FINISH_MS = 100;
 
-/** Leaving a half-typed line ends it, so that a link has the whole text. */
+/** Ends the typed edit when the user leaves a half-typed line, so that a link has the whole text. */
 function finishTyping({ state }: EditorView): void {
   finishPendingEdit(MAX_FINISH_MS);
   const { scriptDraft, scenario } = appStore.getState();
@@ -107,7 +107,7 @@ function finishTyping({ state }: EditorView): void {
   if (!hasPendingEdit()) endTypedEdit();
 }
 
-/** Scrolling to the caret also reveals the notes below its line, as far as they fit into the editor. */
+/** Returns the scroll margin that reveals the notes below the caret's line too, as far as they fit into the editor. */
 function getNoteMargin(view: EditorView): { readonly bottom: number } {
   const { type } = view.lineBlockAt(view.state.selection.main.head);
   const notes = typeof type === 'number' ? [] : type.filter((block) => block.type === BlockType.WidgetAfter);
@@ -150,7 +150,10 @@ function createExtensions(texts: EditorTexts, onTyping: TypingListener): Extensi
   ];
 }
 
-/** Each transaction makes the browser lay out the page, so this dispatches at most one. */
+/**
+ * Brings the editor's text and annotations up to date. Each transaction makes the browser lay out the page, so this
+ * dispatches at most one.
+ */
 function showInEditor(view: EditorView, text: string, annotations: Annotations): void {
   const { state } = view;
   const shown = state.doc.toString();

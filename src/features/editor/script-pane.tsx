@@ -36,7 +36,7 @@ import { useNotes } from './use-notes.ts';
 
 const SHEETS = ['examples', 'help'] as const;
 
-/** The audience sees a verdict only when its line has been played. */
+/** Returns the last line whose verdict is shown. The audience sees a verdict only when its line has been played. */
 function getLastRevealedLine(state: AppState): number {
   const current = isPresentationMode(state) ? getScriptLine(state) : null;
   if (current === null) return Infinity;
@@ -191,7 +191,10 @@ interface Suggestions {
   readonly lines: readonly string[];
 }
 
-/** Trying the lines must not delay the run, so the earlier ones stay until it has been painted, unless `isUrgent`. */
+/**
+ * Returns the lines that could be written at a position. Trying them must not delay the run, so the earlier ones stay
+ * until it has been painted, unless `isUrgent`.
+ */
 function usePossibleLines(text: string, position: number, isUrgent: boolean): Suggestions {
   const [suggestions, setSuggestions] = useState<Suggestions>({ text, lines: [] });
   const urgent = useMemo(

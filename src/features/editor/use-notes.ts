@@ -60,7 +60,7 @@ export function useNotes(text: string, onOutcomeAsked: OutcomeListener): readonl
 /** Receives the text in which a broken rule lets the last line happen. */
 type OutcomeListener = (text: string) => void;
 
-/** The first mistake also says why the lines below it have no verdict. */
+/** Returns a note for each mistake in a script. The first also says why the lines below it have no verdict. */
 function listMistakeNotes(text: string, { scriptEditor }: EditorTexts): LineNote[] {
   const { script, problems } = getDraft(text);
   const isRefused = script?.lines.at(-1)?.status === 'refused';
@@ -86,7 +86,10 @@ function listManualActions(text: string, line: number, label: string): NoteActio
   return [{ label, key: path, run: () => openManual(path) }];
 }
 
-/** The correction keeps what stands around the step, such as a list marker or a comment. */
+/**
+ * Returns the action that corrects a line, if there is one. It keeps what stands around the step, such as a list marker
+ * or a comment.
+ */
 function listCorrectActions(text: string, line: number, label: string): NoteAction[] {
   const meant = getDraft(text).corrections.get(line);
   if (meant === undefined) return [];
@@ -100,7 +103,10 @@ function listCorrectActions(text: string, line: number, label: string): NoteActi
   return [{ label, key: corrected, run: () => editScript({ text: corrected, line }) }];
 }
 
-/** The missing line goes before the first step or narration, so a title and a code fence stay above it. */
+/**
+ * Returns the action that adds a missing setup line. That goes before the first step or narration, so a title and a
+ * code fence stay above it.
+ */
 function listSetupActions(text: string, line: number, labels: EditorTexts['scriptEditor']): NoteAction[] {
   const setup = getDraft(text).missingSetup.get(line);
   if (setup === undefined) return [];
@@ -139,7 +145,10 @@ interface Override {
   readonly changed: ChangedScript;
 }
 
-/** If nothing follows the line that a broken rule lets happen, a feature may show what comes of it. */
+/**
+ * Replaces the script by a text in which a broken rule lets the refused line happen. If nothing follows the line that a
+ * broken rule lets happen, a feature may show what comes of it.
+ */
 function applyOverride({ label, changed }: Override, onOutcomeAsked: OutcomeListener): void {
   editScript(changed);
   if (label !== 'whatIf' || splitLines(changed.text).lines.at(-1)?.line !== changed.line) return;
@@ -156,7 +165,9 @@ function* findOverrides(text: string, { compiled }: DescribedScript): Job<Overri
   return overrides;
 }
 
-/** The search plays the script once for each rule, so it waits until the typing rests. */
+/**
+ * How long typing must rest before the search for a broken rule starts, since that plays the script once for each rule.
+ */
 const SEARCH_DELAY_MS = 150;
 
 function useOverrides(text: string): readonly Override[] {
@@ -224,7 +235,10 @@ function useLogNotes(text: string, script: DescribedScript | null): LineNote[] {
   return [{ line, kind: 'refused', title: texts.scriptTexts.problems.unreachable, message }];
 }
 
-/** Logs that contradict each other are mistakes in the text, and do not get here. */
+/**
+ * Says why no run of Raft leads to the given logs. Logs that contradict each other are mistakes in the text, and do not
+ * get here.
+ */
 function describeUnreachable(
   { why }: Extract<ReachabilityResult, { possible: false }>,
   { scriptEditor: { logs } }: EditorTexts,

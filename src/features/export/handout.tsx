@@ -187,7 +187,7 @@ function PrintedSlide({ title, slide }: PrintedScene) {
   );
 }
 
-/** They follow all questions, on a page of their own. */
+/** Prints the scenes' what-ifs. They follow all questions, on a page of their own. */
 function PrintedWhatIfs({ scenes }: { readonly scenes: readonly PrintedScene[] }) {
   const { figures } = useFeatureTexts(getPicturesTexts);
   const whatIfs = scenes.flatMap(({ title: scene, whatIfs: own = [] }, index) =>
@@ -212,7 +212,10 @@ function PrintedWhatIfs({ scenes }: { readonly scenes: readonly PrintedScene[] }
   );
 }
 
-/** A figure gives answers away, so the key has it, and the students' handout does not. */
+/**
+ * Prints the figures of a scene's stops. A figure gives answers away, so the key has it, and the students' handout does
+ * not.
+ */
 function SceneFigures({ stops }: PrintedScene) {
   return stops
     .filter(({ panels }) => panels.length > 0)

@@ -279,7 +279,7 @@ interface CourseLinks {
   readonly embeds: readonly string[];
 }
 
-/** Returns the hashes of the lecture and of each scene's frame, or null while own scenes are being compressed. */
+/** Returns the hashes of the lecture and of each scene's embed, or null while own scenes are being compressed. */
 function useCourseLinks(lecture: Lecture): CourseLinks | null {
   const [links, setLinks] = useState<CourseLinks | null>(null);
   useEffect(() => {

@@ -108,7 +108,7 @@ function useOpenChoices(): readonly string[] {
   return choices.map((choice, index) => `(${formatChoiceLabel(labels, index)}) ${localize(getChoiceText(choice))}`);
 }
 
-/** The screen has a time range for its recording and its list of messages. */
+/** Whether an export has a time range. The screen has one for its recording and its list of messages. */
 function hasTimeRange({ source }: ExportSource): boolean {
   return source === 'screen' || !isPagePart(source);
 }
@@ -154,7 +154,7 @@ export function listScreenFigures(): readonly FigureName[] {
   return [main, ...beside].flatMap(({ active }) => FIGURES_BY_PANE.get(active) ?? []);
 }
 
-/** TikZ needs marks, which a capture of the page does not have. */
+/** Draws the screen as a figure, because TikZ needs marks, which a capture of the page does not have. */
 function redrawScreen(settings: PictureExportSettings): Figure {
   const { tag = '', above = '', main, below = '' } = settings.headline;
   const screen = { above: `${tag} ${above}`, main, below, choices: settings.answers, figures: listScreenFigures() };

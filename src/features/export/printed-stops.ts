@@ -116,14 +116,17 @@ function printPanels(
   );
 }
 
-/** On paper, a `say:` adds to its line and does not replace it. */
+/** Returns a stop's printed text. On paper, a `say:` adds to its line and does not replace it. */
 function describeStop({ text, parts, outcome = '' }: RunStop, { localize }: PageTextContext): string {
   const line = parts?.question || parts?.action;
   const sentences = line ? [line, localize({ en: parts.said }), outcome] : [localize(text), outcome];
   return sentences.filter((sentence) => sentence !== '').join(' – ');
 }
 
-/** The premises have a table of the logs, and all that a script's picture shows. */
+/**
+ * Chooses the figures for a question in a handout. Its premises already have a table of the logs, and all that a
+ * script's picture shows.
+ */
 function chooseHandoutFigures(stop: RunStop, subject: FigureInput, chosen: FigureName | null): readonly FigureName[] {
   if (stop.question === undefined || hidesServerState(subject.hidden)) return [];
   if (chosen !== null) return [chosen];

@@ -26,7 +26,10 @@ const ShowFoundEventButton = lazyComponent(
   renderNothing,
 );
 
-/** Every headline has this slot, so it loads nothing until a search has found a run. */
+/**
+ * Shows the button that leads to a found event. Every headline has this slot, so it loads nothing until a search has
+ * found a run.
+ */
 function FoundEventSlot(props: FeatureSlotProps['event']) {
   const hasFoundEvent = useAppState((state) => state.foundEvent !== undefined);
   return hasFoundEvent ? <ShowFoundEventButton {...props} /> : null;
@@ -36,7 +39,10 @@ function FoundEventSlot(props: FeatureSlotProps['event']) {
 const CodeVerdictPlaceholder = () => <div style={{ flex: '0 0 40px' }} />;
 const CodeVerdictPanel = lazyComponent(() => import('./view/code-verdict.tsx'), 'component', CodeVerdictPlaceholder);
 
-/** Reading Raft's own code loads nothing. An example says so when its code is restored. */
+/**
+ * Shows the verdict on edited code, and loads nothing for Raft's own. In an example it stays, to say when the code is
+ * restored.
+ */
 function CodeVerdictSlot(props: FeatureSlotProps['codeVerdict']) {
   const isNeeded = useAppState((state) => state.scenario.code !== undefined || getExampleRun(state) !== undefined);
   return isNeeded ? <CodeVerdictPanel {...props} /> : null;
@@ -45,7 +51,10 @@ function CodeVerdictSlot(props: FeatureSlotProps['codeVerdict']) {
 const SearchPage = lazyComponent(() => import('./view/search-page.tsx'));
 const DemonstrationPage = lazyComponent(() => import('./view/demonstration-page.tsx'));
 
-/** A demonstration is a stored run, so its link opens without the code of the search. */
+/**
+ * Shows a demonstration or the search page. A demonstration is a stored run, so its link opens without the code of the
+ * search.
+ */
 function ExperimentSlot({ part }: FeatureSlotProps['experiment']) {
   const rule = BROKEN_RULE_NAMES.find((name) => toDemonstrationRoute(name).part === part);
   if (rule === undefined) return <SearchPage part={part} />;

@@ -29,7 +29,7 @@ const texts = { ...englishTexts, ...messages };
 
 const OPTIONS = { ...CHECK_OPTIONS, csv: { type: 'string' }, canvas: { type: 'boolean' } } as const;
 
-/** These name a scenario, which only `--seeds` can check. */
+/** Matches the arguments that name a scenario, which only `--seeds` can check. */
 const NAMES_SCENARIO = /^(?:scene|bug):|\.raft$/i;
 
 /** `raftlight check`, which with this feature also grades a class. */
@@ -138,7 +138,7 @@ function isEarlierOutput({ path, isNested }: InputFile, csv: string | null, io: 
   }
 }
 
-/** Whoever checks a single scenario without a program has probably forgotten `--seeds`. */
+/** Whether the input is a single scenario without a program. Whoever checks one has probably forgotten `--seeds`. */
 function isPlainScenario(submissions: readonly OpenedSubmission[]): boolean {
   const [item, ...more] = submissions.flatMap(({ items }) => items);
   return submissions.length === 1 && more.length === 0 && item?.handedIn.kind === 'scenario' && !item.opened.ok;
@@ -258,7 +258,7 @@ function rowToJson({ submission, solved, task, score, maxScore, failure, warning
   };
 }
 
-/** A longer name shifts only its own row. */
+/** The maximum width of the column of names. A longer name shifts only its own row. */
 const MAX_NAME_WIDTH = 40;
 const SCORE_WIDTH = '10 of 10'.length;
 

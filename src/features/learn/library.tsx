@@ -30,7 +30,7 @@ const ALL_SCENES = [...LIBRARY.filter(isRaft), ...OTHER_PROTOCOLS];
 
 export const OTHER_PROTOCOLS_PART = 'other-protocols';
 
-/** Released links name these subjects by other words than their titles. */
+/** The route parts of the subjects that released links name by other words than their titles. */
 const RELEASED_PARTS: Readonly<Record<string, string>> = { 'broken-rules': 'lab', 'repairing-logs': 'leader-changes' };
 
 interface LibraryProps {
@@ -133,7 +133,7 @@ interface SubjectScenesProps extends Subject {
   readonly isForLecturer: boolean;
 }
 
-/** Near-duplicates are listed on the card of the best one. */
+/** The cards of a subject's scenes. Near-duplicates are listed on the card of the best one. */
 function SubjectScenes({ scenes, myths = [], isForLecturer }: SubjectScenesProps) {
   const { learn: messages } = useFeatureTexts(getLearnTexts);
   const localize = useSceneTextLocalizer();

@@ -11,13 +11,15 @@ export function listAnswerResults(sceneId: string): (boolean | undefined)[] {
   return questions.map((stopIndex) => persistedAnswers.get()[sceneId]?.[stopIndex]);
 }
 
-/** A step is `open` exactly if *Continue* can lead to it. */
+/** Returns the result that the course shows for a step. It is `open` exactly if *Continue* can lead to the step. */
 export function getStepResult(step: CourseStep): StepResult {
   const result = judgeStep(step);
   return result === 'open' && (isStepDone(step) || isSkipped(step)) ? 'skipped' : result;
 }
 
-/** A scene is done only when all its questions are answered correctly. */
+/**
+ * Returns a step's result, regardless of skipping. A scene is done only when all its questions are answered correctly.
+ */
 function judgeStep(step: CourseStep): StepResult {
   if (getBaseKind(step.kind) !== 'scene') return isStepDone(step) ? 'done' : 'open';
 
@@ -43,7 +45,10 @@ export function isStepDone(step: CourseStep): boolean {
   return solved === undefined ? isPassed(step) : step.name in solved.get();
 }
 
-/** Getting a chapter's scene right skips its part of the article, and getting past its task skips its sequel. */
+/**
+ * Whether the student has got past a step. Getting a chapter's scene right skips its part of the article, and getting
+ * past its task skips its sequel.
+ */
 function isSkipped(step: CourseStep): boolean {
   if (isPassed(step)) return true;
   if (step.kind === 'article') {

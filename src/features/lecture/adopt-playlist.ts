@@ -31,7 +31,10 @@ const storedEdits = persistedWork<Readonly<Record<string, unknown>>>('playlistEd
   merge: (stored, copy) => ({ ...stored, ...copy }),
 });
 
-/** Two versions of an own scene both stay. A list that is too long could not be read again, so library scenes give way. */
+/**
+ * Merges an imported playlist with the stored one. Two versions of an own scene both stay. A list that is too long
+ * could not be read again, so library scenes give way.
+ */
 function mergePlaylists(stored: Playlist, copy: Playlist): Playlist {
   const getContent = (item: PlaylistItem): string =>
     JSON.stringify([item.slide ?? item.own?.scenario ?? getItemName(item), item.selection]);

@@ -43,7 +43,10 @@ export function updateSceneEditor(change: Partial<SceneEditorState> = {}): void 
   setSceneEditor({ ...NEW_EDITOR, ...appStore.getState().sceneEditor, ...change });
 }
 
-/** The script editor and the debugger are parts of the workspace, so opening one of them leads there too. */
+/**
+ * Whether the editor has the screen in place of the workspace. The script editor and the debugger are parts of the
+ * workspace, so opening one of them leads there too.
+ */
 export function isEditorScreenShown(state: AppState): boolean {
   if (state.sceneEditor === undefined || state.sceneEditor.isChangingRun === true || isShownToOthers(state))
     return false;
@@ -64,7 +67,10 @@ function isSameDraft(a: AppState, b: AppState): boolean {
   return a.source === b.source && a.scenario === b.scenario && currentTimeline(a).spec === currentTimeline(b).spec;
 }
 
-/** A draft without changes is its scene again. Otherwise a later what-if would be told with the scene's sentences. */
+/**
+ * Closes the editor, and turns a draft without changes back into its scene. Otherwise a later what-if would be told
+ * with the scene's sentences.
+ */
 export function closeSceneEditor(): void {
   setSceneEditor(undefined);
   const { draft } = begun();

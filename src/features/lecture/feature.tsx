@@ -131,7 +131,7 @@ export const lectureFeature: Feature = {
   },
 };
 
-/** The course has its own page in place of contents. */
+/** Whether a playlist other than the course is active. The course has its own page in place of contents. */
 function hasLecture({ linkOptions }: Pick<AppState, 'linkOptions'>): boolean {
   return linkOptions.list !== undefined && !isCoursePlaylist(linkOptions.list);
 }
@@ -150,7 +150,10 @@ function isLectureOpening(place: Place): boolean {
   return isAtStart && branches.length === 1 && linkOptions.mode === undefined && linkOptions.panels === undefined;
 }
 
-/** A laptop has the contents beside the run until an editor, the debugger or *Share* needs the room. */
+/**
+ * Returns what the lecture's open contents need of the layout. A laptop has the contents beside the run until an
+ * editor, the debugger or *Share* needs the room.
+ */
 function getContentsNeeds(state: AppState): LayoutNeeds | null {
   if (!state.areContentsOpen || !hasLecture(state) || isShownToOthers(state)) return null;
   if (state.viewport.screen !== 'laptop' && state.viewport.screen !== 'wide') return { hasOwnScreen: true };
@@ -166,7 +169,10 @@ function TitleSlot() {
   return isInLecture && <LecturePosition />;
 }
 
-/** Students meet scenes, tasks, the first visit and other people's lectures. There the command is only in the menu. */
+/**
+ * Whether the command that adds a question here gets a button. Students meet scenes, tasks, the first visit and other
+ * people's lectures, and there it is only in the menu.
+ */
 function isAskOffered(state: AppState): boolean {
   if (state.playing || isEmbedded(state) || getDisplayedQuestion(state) !== null) return false;
   if (['custom', 'file'].includes(state.source.kind)) return true;

@@ -73,7 +73,7 @@ function NeighbourButton({ to, isNext }: { readonly to: number; readonly isNext:
   );
 }
 
-/** The index is -1 unless the reader rests at a stop of an item. */
+/** Selects how far the reader has got in the current item. The index is -1 unless they rest at a stop of an item. */
 function selectReading(state: AppState) {
   const stopIndex = state.playing || !hasStops(state) ? null : getStopFinder(state).at(state.cursor);
   const isReading = stopIndex !== null && getCurrentRun(state).kind !== 'whatIf';
@@ -85,7 +85,10 @@ function selectReading(state: AppState) {
   };
 }
 
-/** It runs with the top bar, which neither a presentation nor an embed has. */
+/**
+ * Records the student's progress through the lecture. It runs with the top bar, which neither a presentation nor an
+ * embed has.
+ */
 function useProgressRecording(): void {
   const lecture = useAppState(getActiveLecture);
   const { index, stop, count, isDone } = useAppStateShallow(selectReading);

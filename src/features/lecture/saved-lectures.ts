@@ -55,7 +55,7 @@ function read(text: string | null): LectureStore {
   return { lectures: lectures.map((lecture) => ({ ...lecture, entries: readEntries(lecture) })), adopted };
 }
 
-/** Each keystroke writes all lectures, so only the entry that has changed is formatted again. */
+/** Serializes an entry. Memoized, because each keystroke writes all lectures, and only one entry has changed. */
 const formatEntry = weakMemoize((entry: LectureEntry) => ({
   json: JSON.stringify({ ...entry, item: itemToJson(entry.item) }),
 }));
@@ -68,7 +68,7 @@ function write({ lectures, adopted }: LectureStore): string {
   return `{"adopted":${JSON.stringify(adopted)},"lectures":[${written.join()}]}`;
 }
 
-/** Of two versions of one lecture, both stay. */
+/** Merges imported lectures with the stored ones. Of two versions of one lecture, both stay. */
 function merge(stored: LectureStore, copy: LectureStore): LectureStore {
   const lectures = [...stored.lectures];
   for (const lecture of copy.lectures) {

@@ -9,7 +9,7 @@ import { getStops } from '#scenario/types.ts';
 
 /** Keeps each scene that is written outside a lecture in "Your work". */
 
-/** Empty unless the user is writing a scene. */
+/** Returns the JSON of the scene that the user is writing, or an empty string if there is none. */
 function formatDraft(state: AppState): string {
   return hasSceneWork(state) ? JSON.stringify(toScenarioWithActions(state.scenario, currentTimeline(state))) : '';
 }

@@ -33,7 +33,7 @@ import { getLectureTexts } from './texts/index.ts';
 
 const NO_STOPS: readonly RunStop[] = [];
 
-/** The speaker's window: a preview of the audience's display, notes, the expected answer, the next stop and a clock. */
+/** The speaker's window: a preview of the projector, notes, the expected answer, the next stop and a clock. */
 export default function SpeakerView() {
   const { presentation, speaker } = useFeatureTexts(getLectureTexts);
   const isHeld = useAppState((state) => state.overlay.frozen);
@@ -247,7 +247,10 @@ function SpeakerPlaylist() {
 
 const CLICKER_KEYS: { readonly [key: string]: 1 | -1 } = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
 
-/** The list keeps the focus after a choice. A clicker must then go to the next stop, not to the next scene. */
+/**
+ * Handles a clicker's keys in the list, which keeps the focus after a choice. They must go to the next stop, not to the
+ * next scene.
+ */
 function forwardClickerKeys(event: KeyboardEvent): void {
   if (/^[b.]$/i.test(event.key)) toggleBlank();
 

@@ -165,7 +165,7 @@ function playToMoment(
   return { moment: { spec, world, violations, committed: commitments.getActualCommitPoint(spec, world) }, applied };
 }
 
-/** Only a link can ask these questions. */
+/** Answers whether an entry can be lost, or who can win an election. Only a link can ask these questions. */
 function answerProspect(
   moment: ObservedMoment,
   question: Extract<PanelQuestion, { kind: 'lose' | 'winners' }>,
@@ -223,7 +223,10 @@ function formatJson(finding: WhyNotFinding, { step, nowUs: atUs }: World, name: 
   return JSON.stringify(json, null, 2);
 }
 
-/** Its JSON has the same members as that of `formatJson`, without any findings. */
+/**
+ * Prints an answer that has only sentences. Its JSON has the same members as that of `formatJson`, without any
+ * findings.
+ */
 function printPlainAnswer(sentences: readonly string[], world: World, args: WhyArguments, io: CliIo): ExitCode {
   const noFindings = { cause: null, causes: [], waiting: null, repairs: [], conditions: [], experiment: null };
   const json = {
@@ -274,7 +277,7 @@ function describeWithParts(condition: WhyNotCondition, name: HostNamer): Describ
   };
 }
 
-/** Those that hold are left to `--json`. */
+/** Formats the conditions that do not hold, as indented lines. The others are left to `--json`. */
 function formatConditions(conditions: readonly DescribedCondition[]): string[] {
   return conditions
     .filter(({ state }) => state !== 'holds')

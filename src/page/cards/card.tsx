@@ -24,7 +24,7 @@ interface Props extends Omit<ComponentProps<'div'>, 'ref'> {
   readonly request: MenuRequest;
 }
 
-/** The frame of a tip, a menu or a message's fields. It positions itself, and closes when the user turns away. */
+/** The container of a tip, a menu or a message's fields. It positions itself, and closes when the user turns away. */
 export function Card({ ref, request, className = '', ...props }: Props) {
   const { isEnlarged } = useLayout();
   useDismissal(ref);
@@ -105,7 +105,10 @@ export function MarkHeading({ mark, id }: { readonly mark: DrawnMark; readonly i
   );
 }
 
-/** A timer's value changes between events, so its mark cannot carry it. A script has no times. */
+/**
+ * Returns the time left on the election timer that a mark shows, or null. The value changes between events, so the mark
+ * cannot carry it. A script has no times.
+ */
 function getTimerRemainingMs(mark: DrawnMark, state: AppStore): number | null {
   const { kind, server } = mark.meaning;
   if (kind !== 'timer' || !isOfCurrentRun(mark) || state.playing) return null;

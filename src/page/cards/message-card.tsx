@@ -25,7 +25,7 @@ import type { MenuRequest, MenuTarget } from '../store/view/view-types.ts';
 import { Card } from './card.tsx';
 import { listMessageFields } from './message-fields.ts';
 
-/** A longer value gets a row of its own. */
+/** The longest value that shares a row with other fields. A longer one gets a row of its own. */
 const MAX_SHORT_VALUE_LENGTH = 10;
 
 /** Returns the messages in flight that a menu target stands for. */

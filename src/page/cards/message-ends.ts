@@ -18,7 +18,7 @@ import type { JumpSubject } from '../store/view/view-types.ts';
 /** A message that is held, or waits for a frozen server, is followed for this long. */
 const MAX_WAIT_US = 3 * US_PER_SECOND;
 
-/** In the debugger, the code shows the handler that runs there. */
+/** Jumps to an event. In the debugger, also opens the code, which shows the handler that runs there. */
 function showEvent(step: number, subject: JumpSubject | null = null): void {
   jumpToStep(step, subject);
   if (getLayout(appStore.getState()).isDebugging) openPane('code');

@@ -34,7 +34,10 @@ export function changeRunAtCursor(change: () => void): void {
   });
 }
 
-/** A link opens paused, so a command seems to hang. Whoever steps through the debugger knows why it does. */
+/**
+ * Applies actions to the current run, and points out if a client's command has to wait for playback. A link opens
+ * paused, so a command seems to hang. Whoever steps through the debugger knows why it does.
+ */
 function joinRun(actions: readonly ClusterAction[]): void {
   changeRunAtCursor(() => appStore.getState().applyActions(...actions));
 

@@ -12,7 +12,10 @@ import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { listChangedSettings } from './settings-form.ts';
 
-/** They do so from a script's what-if too, which stays in the list of what-ifs. */
+/**
+ * Whether a change of the settings is written into the script. That holds in a script's what-if too, which stays in the
+ * list of what-ifs.
+ */
 export function doSettingsWriteLines(state: AppState): boolean {
   return getCurrentRun(state).base === 'script' && !isShownToOthers(state);
 }

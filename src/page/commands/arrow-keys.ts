@@ -33,7 +33,10 @@ function stepByRow(direction: 1 | -1): void {
   else step(loaded);
 }
 
-/** A script has rows in place of lines while its text is not shown, and in the debugger. */
+/**
+ * Returns what the arrow keys step through. A script has rows in place of lines while its text is not shown, and in the
+ * debugger.
+ */
 function getArrowUnit(): 'rows' | 'lines' | 'stops' {
   const state = appStore.getState();
   const { arrows } = getRunRules(state);

@@ -61,7 +61,10 @@ export function getSendCommand(context: CommandContext, operation: Operation, is
   return createSendCommand(context, 'send', getLabel(), leader ?? findFallbackServer(context), [operation]);
 }
 
-/** Without a leader the client picks a server at random, which is null here. It must not pick one that has crashed. */
+/**
+ * Returns the server that gets a command while there is no leader. Null lets the client pick one at random, which it
+ * may do only while none has crashed.
+ */
 function findFallbackServer(context: CommandContext): Address | null {
   const servers = listServers(context);
   if (servers.every(({ up }) => up)) return null;

@@ -51,7 +51,10 @@ export function moveScriptLine(line: number, to: number | null): void {
   withScriptRuntime(({ rearrangeLine }) => rearrangeLine(line, to));
 }
 
-/** Delete loses a message from a server, and otherwise removes the line. */
+/**
+ * Returns the commands for a step that belongs to a script's line. The Delete key loses a message from a server, and
+ * otherwise removes the line.
+ */
 function listScriptCommands(step: number, line: number, context: CommandContext): UiCommand[] {
   const { store, texts, item, why } = context;
   const timeline = currentTimeline(store);
@@ -141,7 +144,10 @@ export function describeOutcome(
   return (labels ?? workbench.outcomes[rule])[outcome ? 0 : 1];
 }
 
-/** An open menu is rebuilt on every change of the store, and each broken rule costs a replay. */
+/**
+ * Caches the rules that can be broken, by timeline. An open menu is rebuilt on every change of the store, and each
+ * broken rule costs a replay.
+ */
 const getRulesToBreakCache = weakMemoize((_: Timeline) => new Map<number, readonly BrokenRuleName[]>());
 
 /** Offers the opposite of each decision, and the known mistakes that would change the step. */

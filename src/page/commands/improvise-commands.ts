@@ -64,7 +64,10 @@ export function listClusterChanges(context: CommandContext): readonly UiCommand[
   ];
 }
 
-/** Below a heading that says "New cluster", shorter labels will do. */
+/**
+ * Returns the commands that start a new cluster. The caller can pass shorter labels, for use below a heading that says
+ * "New cluster".
+ */
 export function listNewClusterCommands(
   { world, texts }: CommandContext,
   { messyLogs, cluster }: Pick<Texts['actionBar']['improvise'], 'messyLogs' | 'cluster'> = texts.actionBar.improvise,
@@ -85,7 +88,10 @@ export function listNewClusterCommands(
   ];
 }
 
-/** Experiments and searches use the settings, and their pages have no action bar. There the main menu has them. */
+/**
+ * Returns the command that opens the settings. Experiments and searches use them too, but their pages have no action
+ * bar, so there the command is in the main menu.
+ */
 export function createSettingsCommand(context: CommandContext): UiCommand {
   return context.item('settings', () => openDialog({ kind: 'settings' }), {
     description: context.texts.menus.descriptions.settings,
@@ -105,7 +111,9 @@ function openAboveButton(menu: ActionMenuName): void {
   openMenu({ kind: 'actions', menu }, { x: left, y: top - 4 });
 }
 
-/** In a presentation or a Raft scene, the new cluster is a what-if, which has a way back. */
+/**
+ * Replaces the run with a new cluster. In a presentation or a Raft scene, it opens as a what-if, which has a way back.
+ */
 export function startNewCluster(scenario: Scenario, name: string, playing: boolean): void {
   const state = appStore.getState();
   const isInScene = getCurrentRun(state).base === 'scene' && !isSceneDraft(state) && !isSmallProtocol(state.scenario);
@@ -159,7 +167,10 @@ function getSelectedServer({ store: { selection } }: CommandContext): Address | 
   return selection?.kind === 'server' ? selection.id : undefined;
 }
 
-/** The selected server takes the snapshot, or else the leader. Without either, the user chooses one. */
+/**
+ * Returns the command that makes the selected server take a snapshot, or else the leader. Without either, the user
+ * chooses one.
+ */
 function createLeaderSnapshotCommand(context: CommandContext): UiCommand {
   const { world, texts, name } = context;
   const host =
@@ -175,7 +186,10 @@ interface Arrival {
   readonly report: () => void;
 }
 
-/** A new server is connected to all others, so it would bridge a partition. It goes to the leader's side instead. */
+/**
+ * Returns the actions that start a new server, and a function that reports its arrival. Connected to all others, it
+ * would bridge a partition, so it goes to the leader's side.
+ */
 function planArrival({ world, store, texts, name }: CommandContext, server: Address): Arrival {
   const { joinsSide, joinsUncut } = texts.actionBar.improvise;
   const actions: ClusterAction[] = [{ do: 'join', server }];
@@ -204,7 +218,10 @@ function createAddServerCommand(context: CommandContext): UiCommand {
   return server > MAX_SERVERS ? { ...command, reasonIfNot: context.why.noMoreServers } : command;
 }
 
-/** Empty unless membership changes are on, because only then can the server be added later. */
+/**
+ * Returns the command that starts a server outside the configuration. Empty unless membership changes are on, because
+ * only then can the server be added later.
+ */
 export function listWaitingServerCommands(context: CommandContext): readonly UiCommand[] {
   if (!isMembershipChangeEnabled(context)) return [];
   const server: Address = listServerAddresses(context.world).length + 1;
@@ -248,7 +265,10 @@ function getChangeBlockedReason(context: CommandContext): string | null {
   return getLeaderUnavailableReason(context) ?? (isChanging ? context.why.changeUnderWay : null);
 }
 
-/** If membership changes are off, the command first continues in the same run with joint consensus switched on. */
+/**
+ * Returns a command that changes the members. If membership changes are off, it first continues in the same run with
+ * joint consensus switched on.
+ */
 function createMembershipCommand(
   context: CommandContext,
   id: string,

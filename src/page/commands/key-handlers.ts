@@ -56,7 +56,7 @@ function findCommand(key: string, state: AppStore): UiCommand | undefined {
   return undefined;
 }
 
-/** The key of a disabled command says why it is disabled. */
+/** Returns the handler for a command's key, or null. For a disabled command, the handler says why it is disabled. */
 function findCommandHandler(key: string, state: AppStore): (() => void) | null {
   const command = findCommand(key, state);
   if (command === undefined || (state.route !== null && command.keepsRoute !== true)) return null;

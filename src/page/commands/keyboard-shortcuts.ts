@@ -4,7 +4,7 @@ import { isPresentationMode } from '../store/selectors.ts';
 import { appStore } from '../store/store.ts';
 
 export interface KeyPress {
-  /** As a command names its shortcut. */
+  /** The key's name, in the form in which a command names its shortcut. */
   readonly key: string;
   /** What the key would type. */
   readonly typed: string;
@@ -51,12 +51,18 @@ export function installKeyboardShortcuts(): (find: FindKeyHandler) => void {
 /** A repeat that has waited longer than this was queued behind an earlier one. */
 const MAX_REPEAT_DELAY_MS = 50;
 
-/** A clicker's button may be held by accident. Elsewhere, a held key goes only as fast as the page can follow it. */
+/**
+ * Whether to ignore the repeat of a held key. In a presentation, a clicker's button may be held by accident. Elsewhere,
+ * a held key goes only as fast as the page can follow it.
+ */
 function isUnwantedRepeat({ repeat, timeStamp }: KeyboardEvent): boolean {
   return repeat && (isPresentationMode(appStore.getState()) || performance.now() - timeStamp > MAX_REPEAT_DELAY_MS);
 }
 
-/** Ctrl K would focus the browser's search field, and Space would also press the button that was clicked last. */
+/**
+ * Whether the browser's default action for a key must be prevented. Ctrl K would focus the browser's search field, and
+ * Space would also press the button that was clicked last.
+ */
 function hasHarmfulDefault(key: string): boolean {
   return key === 'Ctrl K' || (key === 'Space' && appStore.getState().route === null);
 }

@@ -9,8 +9,8 @@ import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 
 /**
- * Call this after acting in the past. Says that the new what-if lacks the later actions of the run `before`, and offers to
- * keep them. The rest of a finished scene or a script is not the user's, and has a way back of its own.
+ * Says that a new what-if lacks the later actions of the run `before`, and offers to keep them. Call this after acting
+ * in the past. The rest of a finished scene or a script is not the user's, and has a way back of its own.
  */
 export function reportLeftOutActions(before: AppState): void {
   const state = appStore.getState();

@@ -38,7 +38,7 @@ const FIELDS: Partial<Record<MarkKind, HistoryField>> = {
   matchIndex: 'matchIndex',
 };
 
-/** A recording does not say when these changed. */
+/** The fields that have no history in a recording, which does not say when they changed. */
 const INFERRED_FIELDS: readonly HistoryField[] = ['lastApplied', 'nextIndex', 'matchIndex'];
 
 /** Returns the value or entry whose history a card tells. The past could give away the answer to an open question. */

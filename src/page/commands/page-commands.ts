@@ -125,7 +125,10 @@ function clusterCommands(context: CommandContext): readonly UiCommand[] {
   ];
 }
 
-/** The palette and the background's menu also have the commands of *More*. Their keys work only in that menu. */
+/**
+ * Returns the commands on a Raft cluster for the palette and the background's menu. They include those of *More*, but
+ * without their keys, which work only in that menu.
+ */
 function raftCommands(context: CommandContext): readonly UiCommand[] {
   const commands = withOptions({ contextMenu: 'full' }, [
     context.item('sendCommand', () => openDialog({ kind: 'command', client: null, server: null })),
@@ -296,7 +299,10 @@ function jumpCommands({ store, texts: { transport, logs } }: CommandContext): re
   return [...jumps, createCommand('jump.logsDiffer', logs.toDifference, () => void jumpToLogDivergence())];
 }
 
-/** It needs the scans of conditions, for which a link should not wait. */
+/**
+ * Loads and runs `runToFirstLogDivergence`. It is lazy because it needs the scans of conditions, for which a link
+ * should not wait.
+ */
 async function jumpToLogDivergence(): Promise<void> {
   const { runToFirstLogDivergence } = await withLoadError('rest', import('./log-divergence.ts'));
   runToFirstLogDivergence();

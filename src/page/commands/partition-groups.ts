@@ -44,7 +44,10 @@ interface GroupTallies {
   readonly crashed: readonly Address[];
 }
 
-/** A group goes by the newest configuration that it knows. Null for a small protocol. */
+/**
+ * Counts the votes and copies that a group of servers can gather, by the newest configuration that it knows. Null for a
+ * small protocol.
+ */
 export function tallyGroup(view: ClusterView, group: readonly Address[]): GroupTallies | null {
   const server = view.findBestInformed(group) ?? view.findBestInformed();
   if (server === null) return null;

@@ -114,7 +114,10 @@ const CLOCK_RATES = [
 
 const JUMP_US = -5_000_000;
 
-/** Always enabled, because a server's clock keeps running while the server is down. */
+/**
+ * Returns the commands that change a server's clock. They are always enabled, because the clock keeps running while the
+ * server is down.
+ */
 function clockCommands({ address: server, clock }: ClusterHost, { item }: CommandContext): readonly UiCommand[] {
   const rates = CLOCK_RATES.filter(([, ratePpm]) => ratePpm !== getClockRate(clock));
   return [
@@ -189,7 +192,10 @@ function readCommands({ address: server }: ClusterHost, context: CommandContext)
   return [...reads, item('readFromOtherClient', open)];
 }
 
-/** `toggle` cuts the server off or, if it is cut off already, restores its connections. */
+/**
+ * Returns the commands for a server's connections. `toggle` cuts the server off or, if it is cut off already, restores
+ * its connections.
+ */
 function connectionCommands(host: ClusterHost, context: CommandContext): { toggle: UiCommand; others: UiCommand[] } {
   const { world, why } = context;
   const create = (id: MenuLabelKey, actions: readonly ClusterAction[], reason: string | null): UiCommand =>

@@ -89,7 +89,10 @@ function isLeading({ up, state }: ClusterHost): boolean {
   return up && state.kind === 'server' && state.raft.role === 'leader';
 }
 
-/** An entry can be committed before its leader knows it. Its lock says so, and the question must not deny it. */
+/**
+ * Returns the menu option that asks why an entry is not committed. An entry can be committed before its leader knows
+ * it. Its lock says so, and the question must not deny it.
+ */
 function askAboutCommit(entry: EntryId, label: string, { store, world, texts, name }: CommandContext): QuestionOption {
   const { spec, commitments } = currentTimeline(store);
   const moment = { spec, world, committed: commitments.getActualCommitPoint(spec, world) };

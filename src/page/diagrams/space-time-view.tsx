@@ -178,7 +178,10 @@ function useWindowAroundElection(suggest: (window: TimeWindow | null) => void): 
   }, [timeline, electionStep, suggest]);
 }
 
-/** 1 hides the future and 0 shows the ends of bars. Otherwise the future is only dimmed. */
+/**
+ * Returns the opacity of the mask over the diagram's future: 1 to hide it, and 0 to show the ends of bars. Otherwise
+ * the future is only dimmed.
+ */
 function getMaskOpacity(state: AppState): number {
   if (state.playing && hidesFuture(state)) return 1;
   return isAboutBars(state) ? 0 : 0.62;
@@ -449,7 +452,7 @@ function getPointerPosition({ currentTarget, clientX, clientY }: MouseEvent): Po
   return { x: (clientX - left) / scale, y: (clientY - top) / scale };
 }
 
-/** Dragging on the time axis moves the cursor. */
+/** The pointer target over the time axis. Dragging on it moves the cursor. */
 function Axis({ geometry }: { readonly geometry: SpaceTimeGeometry }) {
   const seek = (event: PointerEvent): void =>
     appStore.getState().seekTime(xToTime(geometry, getPointerPosition(event).x));

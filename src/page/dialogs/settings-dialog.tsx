@@ -123,7 +123,7 @@ export default function ClusterSettingsDialog() {
   );
 }
 
-/** These replace the run at once, whatever the form says. */
+/** The buttons that start a new cluster. They replace the run at once, whatever the form says. */
 function NewClusters() {
   const store = appStore.getState();
   const context = createCommandContext(getWorldAtCursor(store), store);

@@ -109,7 +109,10 @@ interface Row {
   readonly toggle: () => void;
 }
 
-/** A deleted piece keeps its row while the dialog is open, so that it can come back and no other row moves under the pointer. */
+/**
+ * Returns the rows of a list of saved work. A deleted piece keeps its row while the dialog is open, so that it can come
+ * back and no other row moves under the pointer.
+ */
 function useRows(pieces: readonly ListedPiece[], remove: Remove): Row[] {
   const [deleted, setDeleted] = useState<readonly { piece: ListedPiece; index: number; undo: () => void }[]>([]);
 

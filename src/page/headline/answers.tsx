@@ -57,7 +57,9 @@ function judgeGuess(answer: CorrectAnswer | null, guessed: QuestionGuess): 'righ
   return isGuessCorrect(answer, guessed) ? 'right' : 'wrong';
 }
 
-/** Once a question is decided, only the right answer and a wrong guess stay. */
+/**
+ * Returns how many of a question's choices are shown. Once it is decided, only the right answer and a wrong guess stay.
+ */
 function countShownChoices({ json }: DisplayedQuestion, right: QuestionGuess | null, isWrong: boolean): number {
   if (right === null) return json.choices?.length ?? 1;
   return isWrong ? 2 : 1;
@@ -130,7 +132,7 @@ export function GuessFeedback() {
   );
 }
 
-/** A presenter skips with the clicker, so the presentation has no button for it. */
+/** Skips the open question. A presentation has no such button, because the presenter skips with the clicker. */
 function SkipButton() {
   const { scenePlayback } = useTextContext().texts;
   const { hasPaneControls } = useLayout();

@@ -47,7 +47,7 @@ import type { PageTextContext } from '../store/texts.ts';
 import type { AppState, AppStore } from '../store/types.ts';
 import { describeSituation, type Offer } from './situation.ts';
 
-/** Only a presented what-if ends on its outcome. */
+/** The module that describes a what-if's outcome. It is lazy because only a presented what-if ends on its outcome. */
 export const outcomeNarrator = lazyModule(() => import('./what-if-outcome.ts'));
 
 /** Returns the scene's feedback on a wrong guess, and names the broken rule under which the guess would be correct. */
@@ -155,7 +155,10 @@ function withViolation(
   return { ...cause, kind: 'broken', main, below: rule + betweenSentences + content.main };
 }
 
-/** A violation is the headline until the story has something later to tell, and for an election timeout at most. */
+/**
+ * Whether a violation has stopped being the headline. It stays until the story has something later to tell, and for an
+ * election timeout at most.
+ */
 function hasRunMovedOn(state: AppState, { texts, name }: PageTextContext, { atUs }: Violation): boolean {
   const timeline = currentTimeline(state);
   const { step } = state.cursor;

@@ -103,7 +103,10 @@ export function Headline() {
   );
 }
 
-/** While a step is played forwards, the headline tells each fact when the picture shows it. A stop's text comes at once. */
+/**
+ * Returns the state that the headline describes. While a step is played forwards, the headline tells each fact when the
+ * picture shows it. A stop's text comes at once.
+ */
 function getNarratedState(state: AppStore): AppStore {
   const { glide, cursor, hasStepped } = state;
   if (glide === null || glide.drawn.step >= cursor.step || hasStops(state)) return state;
@@ -142,7 +145,8 @@ function toSelection(light: NonNullable<FocusJson['light']>): Selection {
 
 /**
  * Announces the headline and its answer options to screen readers; during playback only every few seconds. Starts
- * empty, because screen readers announce only changes. For that reason it must also outlast a change of frame.
+ * empty, because screen readers announce only changes. For that reason it must also outlast a change of the screen's
+ * arrangement.
  */
 export function HeadlineAnnouncer() {
   const { kind, tag, above, main, below } = useHeadlineContent();

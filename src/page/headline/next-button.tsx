@@ -12,7 +12,10 @@ import type { FollowUp } from '../store/feature.ts';
 import { useAppStateShallow } from '../store/hooks.ts';
 import { useTexts } from '../store/texts.ts';
 
-/** It needs the titles of the whole library, for which a link should not wait. */
+/**
+ * The label that names the next scene. It is lazy because it needs the titles of the whole library, for which a link
+ * should not wait.
+ */
 const NextSceneLabel = preload(lazyComponent(() => import('./next-scene-label.tsx'), 'rest', ContinueLabel));
 
 function ContinueLabel() {
@@ -63,8 +66,8 @@ export function NextButton() {
 }
 
 /**
- * The button unmounts when a question begins or ends. Its focus then goes to the group of answers, but to no answer, or
- * to the button in the other frame.
+ * A ref callback that passes the focus on when the button unmounts, as it does when a question begins or ends. The
+ * focus goes to the group of answers, but to no answer, or to the button in the other arrangement.
  */
 function handFocusOn(button: HTMLElement | null): () => void {
   return () => {

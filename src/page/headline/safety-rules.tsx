@@ -36,7 +36,10 @@ function getDepartures(state: AppState): Departures | null {
   return deviationNotesPort.peek()?.countDepartures(currentTimeline(state), state.cursor.step) ?? null;
 }
 
-/** Small protocols have no invariants, and a tick beside the finding about an unsafe recording would contradict it. */
+/**
+ * Whether the page shows a verdict on the invariants. Small protocols have no invariants, and a tick beside the finding
+ * about an unsafe recording would contradict it.
+ */
 function hasVerdict(state: AppState, violationCount: number): boolean {
   // A tick for this one run would seem to contradict the verdict on its code.
   if (violationCount === 0 && isWorkingOnCode(state)) return false;

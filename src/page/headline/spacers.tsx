@@ -39,7 +39,7 @@ interface Props {
   readonly questionIndex: number | undefined;
 }
 
-/** These lists are never reordered, so their items need no keys. */
+/** Wraps nodes in a fragment. These lists are never reordered, so their items need no keys. */
 const join = (nodes: readonly ReactNode[]): ReactNode => createElement(Fragment, null, ...nodes);
 
 function renderWords(words: string, className?: string): ReactNode {
@@ -96,7 +96,9 @@ function listQuestionMoments({ positions }: SceneSurvey, stopIndex: number): Mom
   return moments;
 }
 
-/** The score of homework is not known in advance. */
+/**
+ * Returns a score with the longest text, to reserve space for it. The real score of homework is not known in advance.
+ */
 function getLongestScore({ stops }: SceneSurvey): HomeworkScore {
   const all = Array.from({ length: countGradedQuestions(stops) }, (_, index) => index + 1);
   return { right: [], corrected: all.slice(0, 1), wrong: all.slice(1, 2), skipped: all.slice(2) };

@@ -11,7 +11,7 @@ import { useAppState } from '../store/hooks.ts';
 import { useTextContext } from '../store/texts.ts';
 import type { Branch } from '../store/types.ts';
 
-/** Has the branch's settings, rules and script, but not necessarily its stops. */
+/** Returns a scenario with the branch's settings, rules and script, but not necessarily its stops. */
 export function useBranchSetup({ id, setup }: Branch) {
   return useAppState((state) => (id === state.branchId ? state : (setup ?? state)).scenario);
 }

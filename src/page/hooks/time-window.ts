@@ -35,9 +35,9 @@ interface TimeWindowControl {
   readonly suggest: (window: TimeWindow | null) => void;
 }
 
-/** About a dozen lines. */
+/** The longest initial time window for a script, which holds about a dozen lines. */
 const MAX_SCRIPT_SPAN_US = 80_000;
-/** Leaves room for the last line's messages. */
+/** The time added after a script's last line, to leave room for its messages. */
 const SCRIPT_MARGIN_US = 8_000;
 
 /** Returns the window that the scenario specifies, the one that shows its script, or the default one. */

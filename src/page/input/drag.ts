@@ -1,9 +1,9 @@
 import { pageState } from '#scheduler/page-lifetime.ts';
 
 const DRAG_THRESHOLD_PX = 6;
-/** A line across a drawing often begins a little outside it. */
+/** How far outside a drawing a drag may begin. A line across a drawing often begins a little outside it. */
 const OUTER_MARGIN_PX = 80;
-/** A press on one of these has a meaning of its own. */
+/** Matches the elements around a drawing on which no drag begins, because a press has a meaning of its own there. */
 const CONTROLS =
   'a, button, input, select, textarea, label, svg, dialog, [popover], [contenteditable], [role=separator], [role=slider]';
 

@@ -46,7 +46,10 @@ export function bringTabToFront(name: string): void {
   reorderTabs(withTabsInFront(name));
 }
 
-/** Leaving the details or the code closes that pane, so that the next scene does not open with it. */
+/**
+ * Brings one of the debugger's tabs to the front. Leaving the details or the code closes that pane, so that the next
+ * scene does not open with it.
+ */
 export function selectDebuggerTab(pane: PaneId): void {
   const { sidePanes } = getPaneChoice(appStore.getState(), false);
   for (const open of sidePanes) if (open === 'details' || open === 'code') closePane(open);

@@ -55,7 +55,10 @@ function getStageNeeds(survey: SceneSurvey, state: AppState): StageNeeds {
 
 const getCachedPremises = createWeakCache<SceneSurvey, SceneFacts['premises']>();
 
-/** They are taken where the question is asked, so that the layout holds until its answer has been read. */
+/**
+ * Returns what the displayed question's premises include. They are taken where the question is asked, so that the
+ * layout holds until its answer has been read.
+ */
 function getPremises(state: AppState, survey: SceneSurvey): SceneFacts['premises'] {
   const question = getDisplayedQuestion(state);
   if (question === null) return null;
@@ -123,7 +126,7 @@ export function getLayout(state: AppState, screen = state.viewport.screen): Layo
   return layout;
 }
 
-/** `screen` replaces the window's size class, for a picture that is scaled. */
+/** Returns the page's current layout. `screen` replaces the window's size class, for a picture that is scaled. */
 export function useLayout(screen?: ScreenSize): Layout {
   return useAppState((state) => getLayout(state, screen));
 }

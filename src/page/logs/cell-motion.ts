@@ -5,7 +5,7 @@ import { groupAt } from '#picture/marks/mark.ts';
 import { createSvgElement, patchMarksIntoElement } from '#picture/svg/drawing.tsx';
 import type { Easer } from '../hooks/motion.ts';
 
-/** More changes at once are a distant jump or a flood, which nobody can follow. */
+/** The most cell changes that are animated at once. More are a distant jump or a flood, which nobody can follow. */
 const MAX_EASED_CELLS = 18;
 
 const FALLEN = 'translateY(26px)';

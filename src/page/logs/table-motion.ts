@@ -30,7 +30,10 @@ function isContinuous(before: RenderedTable, after: RenderedTable): boolean {
   return before.source === after.source && before.discLines === after.discLines && isSameBox && isNear;
 }
 
-/** A marker gets a new element whenever its state changes. */
+/**
+ * Animates the tally markers that have changed. They are the new elements, since a marker gets one whenever its state
+ * changes.
+ */
 function easeTallyMarkers(before: RenderedTable, after: RenderedTable, easer: Easer): void {
   for (const marker of after.markers) {
     if (before.markers.includes(marker)) continue;

@@ -8,7 +8,9 @@ import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, isSmallProtocol, type Scenario } from '#scenario/types.ts';
 import { Timeline } from '#timeline/timeline.ts';
 
-/** The simulation blocks the page's start, so a later moment gets no preview. */
+/**
+ * The most steps that are simulated for a preview. The simulation blocks the page's start, so a later moment gets none.
+ */
 const MAX_STEPS = 5000;
 
 export interface LinkedMoment extends RunPosition {
@@ -65,7 +67,10 @@ function simulateRunLink(link: RunLink, note: LinkNote | undefined): LinkedMomen
   return { scenario, timeline, step, atUs: note?.cursor.atUs ?? timeline.index.atUs(step) + position.offsetUs };
 }
 
-/** Without a time, such a link plays from the start. */
+/**
+ * Simulates a handwritten link up to its time. Null if it gets no preview, as one without a time, which plays from the
+ * start.
+ */
 function simulateHandwrittenLink({ opens, moment, request, slips }: HandwrittenLink): LinkedMoment | null {
   if (opens === null || 'kind' in opens || !isFreePlay(opens) || request !== null || slips.length > 0) return null;
   if (moment === null || !('atMs' in moment)) return null;

@@ -34,7 +34,7 @@ export interface PreviewContent {
   readonly stage: Stage | null;
   /** Set for a scene with questions. On a spacious screen its words get a column, and the drawings divide the rest. */
   readonly preferredSizes: readonly [ring: Size, table: Size] | null;
-  /** These return SVG text. */
+  /** The functions that draw the picture for a region, as SVG text. */
   readonly drawRing: (region: Size) => string;
   readonly drawTable: ((region: Size, ringRegion: Size | null) => string) | null;
 }
@@ -66,7 +66,7 @@ export function showPreview(content: PreviewContent): void {
   addEventListener('hashchange', () => preview.remove(), { once: true });
 }
 
-/** The notice says what is opening, in each language. */
+/** Reads the headline from the notice that says, in each language, what is opening. */
 function readHeadline(notice: HTMLElement, language: string): string {
   const kind = document.documentElement.dataset['opening'];
   return notice.querySelector(`[lang="${language}"] [data-link="${kind}"]`)?.textContent ?? '';
@@ -136,7 +136,7 @@ interface PreviewParts {
   readonly screen: ScreenSize;
 }
 
-/** Mirrors `StackedRun` in shell/live-picture.tsx. */
+/** Returns the HTML of the stacked arrangement. It mirrors `StackedRun` in shell/live-picture.tsx. */
 function renderStacked({ rows, stage }: PreviewContent, { head, ring, table, screen }: PreviewParts): string {
   const attributes = ['data-main="cluster"', 'data-headline'];
   attributes.push(table === '' ? 'data-slots="0"' : 'data-slots="1" data-beside="logs"');
@@ -157,7 +157,7 @@ function renderStacked({ rows, stage }: PreviewContent, { head, ring, table, scr
   </div>`;
 }
 
-/** Mirrors `TwoColumnRun`. */
+/** Returns the HTML of the arrangement in two columns. It mirrors `TwoColumnRun`. */
 function renderTwoColumns({ head, ring, table, screen }: PreviewParts): string {
   return `<div class="live live-${screen} two-columns" data-one-arrangement>
     <div class="pane picture-pane"></div>
@@ -167,7 +167,7 @@ function renderTwoColumns({ head, ring, table, screen }: PreviewParts): string {
   </div>`;
 }
 
-/** Mirrors `ReaderWords`. */
+/** Returns the HTML of the reader. It mirrors `ReaderWords`. */
 function renderReader(notes: PreviewNotes, { ring, table, screen }: PreviewParts): string {
   const words = isLargeScreen(screen) ? renderNoteColumn(notes) : renderNoteStack(notes);
   return `<div class="live live-${screen} two-columns" data-column="notes">
@@ -178,7 +178,7 @@ function renderReader(notes: PreviewNotes, { ring, table, screen }: PreviewParts
   </div>`;
 }
 
-/** Mirrors `FittedPicture`. */
+/** Returns the HTML of the picture beside the reader's words. It mirrors `FittedPicture`. */
 function renderFitted(ring: string, table: string): string {
   return `<div class="picture-column fitted-picture">${ring}${table}</div>`;
 }

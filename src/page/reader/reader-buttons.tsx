@@ -28,7 +28,7 @@ export function BackButton({ hasLabel = false }: { readonly hasLabel?: boolean }
   );
 }
 
-/** At the last note, it becomes *Reply*. */
+/** Goes to the next note. At the last one, it becomes *Reply*. */
 export function NextButton() {
   const { next, reply } = useTexts().reader;
   const isAtLastNote = useAppState((state) => findShownNote(state) === state.notes.length - 1);

@@ -15,7 +15,10 @@ import { useTexts } from '../store/texts.ts';
 import { NoteCard } from './note-card.tsx';
 import { BackButton, NextButton } from './reader-buttons.tsx';
 
-/** It needs the story and the comparison of runs, for which the notes should not wait. */
+/**
+ * Tells what has led up to a note. It is lazy because it needs the story and the comparison of runs, for which the
+ * notes should not wait.
+ */
 const LeadUpLine = lazyComponent(
   () => import('./lead-up-line.tsx'),
   'rest',
@@ -52,7 +55,10 @@ export default function ReaderWords() {
   );
 }
 
-/** All notes stand on each other, so that the longest sets the height and the picture stays still. */
+/**
+ * Shows the current note, or else the headline. The other notes are stacked with it as spacers, so that the longest
+ * sets the height and the picture stays still.
+ */
 function CurrentNote({ shown, runs }: NotesProps) {
   const { region } = useTexts().dialogs.share.notes;
   const count = useAppState(({ notes }) => notes.length);

@@ -86,7 +86,10 @@ export function getRingLayer(state: AppState, topic: Topic): RingLayer | undefin
 
 const cacheTableLayers = createWeakCache<MomentView, TableLayers>();
 
-/** `reservedColumns` is set if the table keeps its layout through a scene. */
+/**
+ * Returns the layers of the table at the cursor. `reservedColumns` is set if the table keeps its layout through a
+ * scene.
+ */
 export function getTableLayers(state: AppState, topic: Topic, reservedColumns: number | null): TableLayers {
   const view = getMomentView(state, topic);
   const options = {

@@ -14,7 +14,7 @@ import { getStopFocus, parseFocus, type StopFocus } from './focus.ts';
 import { isAtSceneEnd } from './presenting.ts';
 import { getDisplayedQuestion } from './quiz.ts';
 
-/** Until this has loaded, the headline describes the cluster's state. */
+/** The module that writes headlines from the story. Until it has loaded, the headline describes the cluster's state. */
 export const narrator = lazyModule(() => import('./narrator.ts'));
 
 /** Above this speed, facts follow each other too fast to be read. */
@@ -70,7 +70,10 @@ export function getPictureFocus(state: AppState): StopFocus {
   return pointed === undefined ? getStopFocus(state) : parseFocus(pointed);
 }
 
-/** The first screen shows before the story has loaded, and must not change when it has. */
+/**
+ * Whether the first visit is still at its first screen. That shows before the story has loaded, and must not change
+ * when it has.
+ */
 function isAtFirstScreen(state: AppState): boolean {
   const { step, atUs } = state.cursor;
   return state.firstVisit && atUs >= FIRST_MOMENT_US && currentTimeline(state).index.atUs(step) < FIRST_MOMENT_US;

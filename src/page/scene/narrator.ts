@@ -29,7 +29,10 @@ export interface FactText extends HeadlineText {
   readonly kind: StoryFact['kind'];
 }
 
-/** Store selectors ask on every change. The namer is a dependency, since one of them can hold the previous run's. */
+/**
+ * Caches the text of each fact, because store selectors ask on every change. The namer is a dependency, since one of
+ * them can hold the previous run's.
+ */
 const cacheText = createWeakCache<StoryFact, FactText>();
 
 /** Describes the fact that is the headline at a moment. Null if none has appeared after `sinceUs`. */

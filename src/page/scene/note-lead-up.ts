@@ -15,7 +15,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 const COMMAND_BONUS = Importance.turningPoint;
 const SERVER_BONUS = 0.5;
 const MAX_SENTENCES = 3;
-/** Describing a fact is slow, so only the latest ones compete. */
+/** How many of the latest facts compete for a note's lead-up. Describing a fact is slow. */
 const MAX_CANDIDATES = 60;
 
 /** Returns the words of a note, and the name of what it points at. */

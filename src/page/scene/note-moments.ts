@@ -19,7 +19,7 @@ export type NoteMoment = Pick<LinkNote, 'cursor' | 'fingerprint'>;
 
 const cacheHash = createWeakCache<World, string>();
 
-/** Selectors ask on every change, and long logs are slow to hash. */
+/** A cached `stateHash`. Selectors ask on every change, and long logs are slow to hash. */
 function hashWorld(world: World): string {
   return cacheHash(world, [], () => stateHash(world));
 }
@@ -64,10 +64,12 @@ export function findPointedMark(state: AppState): NoteMark | undefined {
   return (draft ?? state.notes[findNoteAtCursor(state) ?? -1])?.mark;
 }
 
-/** A spec determines its run, so what was found in one holds for good. */
+/** Caches whether a run has a note's moment. A spec determines its run, so what was found in one holds for good. */
 const getKnownMoments = weakMemoize((_: Timeline['spec']) => new Map<string, boolean>());
 
-/** Looking ahead in a run itself would show its future on the timeline. */
+/**
+ * Returns a separate timeline for looking ahead. Doing so in the run itself would show its future on the timeline bar.
+ */
 const getRunCopy = weakMemoize((spec: Timeline['spec']) => Timeline.of(spec));
 
 function toKey({ cursor, fingerprint }: NoteMoment): string {

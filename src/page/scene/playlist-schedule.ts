@@ -40,7 +40,7 @@ export function buildPlaylistSchedule(list: Playlist): readonly ScheduledItem[] 
   });
 }
 
-/** A range takes its share of the whole scene's minutes. */
+/** Estimates an item's duration in minutes. A range takes its share of the whole scene's minutes. */
 function estimateItem(item: PlaylistItem, isLecture: boolean): number {
   if (item.slide !== undefined) return SLIDE_MINUTES;
 

@@ -63,8 +63,9 @@ function isRunOfItem(source: ScenarioOrigin, item: PlaylistItem): boolean {
 }
 
 /**
- * The place keeps its index when another run opens, so the index counts only while that item is the run. A scene that was
- * opened by its name is the first such item. A variant that is not listed takes the position of its scene.
+ * Finds the open run's position in a playlist. The place keeps its index when another run opens, so `openIndex` counts
+ * only while that item is the run. A scene that was opened by its name is the first such item. A variant that is not
+ * listed takes the position of its scene.
  */
 function findInList(lecture: Lecture, source: ScenarioOrigin, openIndex = -1): PlaylistPosition | null {
   const { list } = lecture;
@@ -87,7 +88,10 @@ export function getPlaylistLinkView(state: AppState): LinkViewOptions {
     : {};
 }
 
-/** The course's playlists have neither its tasks nor all of its sequels. */
+/**
+ * Whether the run is a task or a sequel of the active course, whose playlists have neither its tasks nor all of its
+ * sequels.
+ */
 function isUnlistedCourseStep({ linkOptions, source }: ListedState): boolean {
   if (!isCourseActive({ linkOptions })) return false;
   if (source.kind === 'task') return COURSE_CHAPTERS.some(({ task }) => task === source.name);
@@ -96,7 +100,9 @@ function isUnlistedCourseStep({ linkOptions, source }: ListedState): boolean {
 
 let cached: { readonly text: string; readonly lecture: Lecture } = { text: '', lecture: { list: [] } };
 
-/** Has no items if no playlist is active. The same text gives the same object. */
+/**
+ * Returns the active playlist as a lecture, which has no items if none is active. The same text gives the same object.
+ */
 export function getActiveLecture({ linkOptions: { list: text = '' } }: Pick<AppState, 'linkOptions'>): Lecture {
   if (cached.text !== text) cached = { text, lecture: restoreLecture(text) };
   return cached.lecture;

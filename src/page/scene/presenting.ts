@@ -31,7 +31,7 @@ import { loadScriptStops } from './script-stops.ts';
  * the closing screen. A press during playback skips to where that would pause.
  */
 
-/** Further key presses are ignored while the next scene is loading. */
+/** Whether the next scene is loading. Further key presses are ignored meanwhile. */
 const nextScene = pageState(() => ({ isLoading: false }));
 
 async function openOnce(target: ItemTarget): Promise<void> {
@@ -63,8 +63,8 @@ export function startPresenting(mode: 'presentation' | 'speaker'): void {
 }
 
 /**
- * Toggles presentation mode. A presentation opened by a link enters full screen first. The audience window, the speaker
- * view and embedded pages toggle only full screen.
+ * Toggles presentation mode. A presentation opened by a link enters full screen first. The projector window, the
+ * speaker view and embedded pages toggle only full screen.
  */
 export function togglePresentationMode(): void {
   const state = appStore.getState();
@@ -121,7 +121,10 @@ export async function advanceScene(): Promise<void> {
   if (appStore.getState().playing && appStore.playhead.reducedMotion()) skipToNextStop();
 }
 
-/** An answer comes before the crashes, cuts and repairs at its time, and the text of a stop at that time after them. */
+/**
+ * Dismisses an answer, and shows the text of its stop. An answer comes before the crashes, cuts and repairs at its
+ * time, and the text of a stop at that time after them.
+ */
 function showStopText({ stopIndex }: ActiveQuestion): void {
   dismissAnswer(stopIndex);
 
@@ -130,7 +133,10 @@ function showStopText({ stopIndex }: ActiveQuestion): void {
   if (finder.nearest(state.cursor, 1)?.stopIndex === finder.at(state.cursor)) state.jumpToStop(1);
 }
 
-/** A line such as a crash or a question takes no virtual time, so playback would have nothing to do. */
+/**
+ * Whether the next stop is at the cursor's time. A line such as a crash or a question takes no virtual time, so
+ * playback would have nothing to do.
+ */
 function isNextStopImmediate(state: AppState): boolean {
   return getStopFinder(state).nearest(state.cursor, 1)?.atUs === state.cursor.atUs;
 }

@@ -17,7 +17,7 @@ import type { AppState, Place } from '../store/types.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 
 /**
- * Syncs the speaker's window and the audience's window within one browser, without a server. The window used last
+ * Syncs the speaker's window and the projector window within one browser, without a server. The window used last
  * broadcasts its state on every change. The other simulates the same run itself, so no images are sent.
  */
 const CHANNEL = getStorageKey('audience');
@@ -51,9 +51,7 @@ export function takeWindowSyncLead(): void {
   dispatchEvent(new Event(TAKE_LEAD_EVENT));
 }
 
-/**
- * Keeps this window in sync with the other one, except while the audience's view is frozen. Returns a cleanup function.
- */
+/** Keeps this window in sync with the other one, except while the projector is frozen. Returns a cleanup function. */
 export function syncPresentationWindows(): () => void {
   const channel = new BroadcastChannel(CHANNEL);
   const send = (message: SyncMessage): void => channel.postMessage(message);

@@ -149,7 +149,10 @@ export function isAtWhatIfRow(state: AppState): boolean {
   return isRow || getLatestChange(state).step === step;
 }
 
-/** The outcome has a moment of its own, once the rows up to the cursor have run their course: a read's round, for one. */
+/**
+ * Returns the step at which a what-if's outcome is told. The outcome has a moment of its own, once the rows up to the
+ * cursor have run their course, such as a read's round.
+ */
 function findOutcomeStep(state: AppState): number {
   const { step } = state.cursor;
   const timeline = currentTimeline(state);

@@ -31,7 +31,7 @@ export interface SceneSurvey {
   readonly requestRows: number;
 }
 
-/** Columns for more entries would cost the first ones their commands. */
+/** The most entries for which a scene's table reserves columns. More would cost the first ones their commands. */
 const MAX_RESERVED_ENTRIES = 8;
 /** A ring of this many servers is easy to read even if it is small. */
 const SMALL_CLUSTER_SIZE = 3;
@@ -41,7 +41,10 @@ function countEntries(world: World): number {
   return Math.max(0, ...listRaftStates(world).map(({ log }) => log.lastIndex));
 }
 
-/** `lengths` has the length of the longest log at each moment of the scene. */
+/**
+ * Decides whether a scene is about the cluster, the logs or both. `lengths` has the length of the longest log at each
+ * moment of the scene.
+ */
 function chooseSubject(stops: readonly RunStop[], servers: number, lengths: readonly number[]): SceneSubject {
   const entries = Math.max(...lengths);
   if (entries === 0) return 'cluster';

@@ -17,7 +17,10 @@ export function withoutWhatIf(state: AppState): AppState {
 
 const getCachedSurvey = createWeakCache<Timeline, SceneSurvey>();
 
-/** A what-if keeps the survey of its scene, so that acting moves nothing. Null if the run has no stops. */
+/**
+ * Returns the survey of the current scene, or null if the run has no stops. A what-if keeps that of its scene, so that
+ * acting moves nothing.
+ */
 export function getSceneSurvey(state: AppState): SceneSurvey | null {
   const scene = withoutWhatIf(state);
   const stops = hasStops(scene) ? getRunStops(scene) : [];

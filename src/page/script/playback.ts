@@ -13,7 +13,7 @@ function pauseAtScriptEnd(state: AppState): void {
   schedulePause({ step, atUs: timeline.index.atUs(step) });
 }
 
-/** Playback pauses at the last line. From there, it goes on as a what-if. */
+/** Reacts when a script's playback starts. It pauses at the last line, and from there goes on as a what-if. */
 export function followPlayback(state: AppState, before: AppState): void {
   if (!state.playing || before.playing || hasStops(before) || getScriptLine(before) === null) return;
 

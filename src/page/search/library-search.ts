@@ -23,7 +23,9 @@ export interface LibrarySearch {
   readonly isPartial: boolean;
 }
 
-/** Exact matches are listed beyond these limits. */
+/**
+ * The most scenes and parts of the article in a result. Exact matches are listed beyond this and the following limits.
+ */
 const MAX_EXPLANATIONS = 16;
 const MAX_CAUSES = 8;
 const MAX_MANUAL_HEADINGS = 4;

@@ -80,7 +80,7 @@ export async function disclose(state: AppState, purpose: LinkPurpose): Promise<D
   return { ...derived, state: fields };
 }
 
-/** Of the presenter's panes, the audience sees at most the code. */
+/** Returns the panes that a link carries. Of the presenter's panes, the audience sees at most the code. */
 function getSharedPanes(state: AppState, presentsCode: boolean): Pick<AppState, 'panes' | 'tabs'> {
   if (presentsCode) return { panes: { isDebuggerOpen: true, sidePanes: ['code'] }, tabs: ['code'] };
   if (isPresentationMode(state)) return { panes: PLAIN_PICTURE, tabs: [] };
@@ -88,8 +88,8 @@ function getSharedPanes(state: AppState, presentsCode: boolean): Pick<AppState, 
 }
 
 /**
- * The user's own are shared only while the debugger shows them, and those of a link are always passed on. Either could
- * point to a hidden rule, or to a task's solution.
+ * Returns the breakpoints and watches that a link carries. The user's own are shared only while the debugger shows
+ * them, and those of a link are always passed on. Either could point to a hidden rule, or to a task's solution.
  */
 export function getSharedDebug(state: AppState): LinkDebug | undefined {
   const hasSecret = state.branches.some(({ timeline }) => timeline.spec.secret === true);
@@ -116,7 +116,10 @@ async function discloseBranch({ stops, setup, ...branch }: Branch, purpose: Link
   };
 }
 
-/** An active playlist holds its own scenes whole. */
+/**
+ * Returns the link options without what this purpose must not reveal, since an active playlist holds its own scenes
+ * whole.
+ */
 async function discloseView(state: AppState, purpose: LinkPurpose): Promise<AppState['linkOptions']> {
   if (!needsListLink(state.linkOptions.list ?? '')) return state.linkOptions;
   return { ...state.linkOptions, list: formatLecture(await discloseLecture(getActiveLecture(state), purpose)) };
@@ -138,7 +141,10 @@ async function discloseItem(item: PlaylistItem, purpose: LinkPurpose): Promise<P
   return copy;
 }
 
-/** A script and a program keep their line numbers, by which the run refers to them. */
+/**
+ * Removes the speaker notes and comments that this purpose must not reveal. A script and a program keep their line
+ * numbers, by which the run refers to them.
+ */
 export async function discloseScenario(scenario: Scenario, purpose: LinkPurpose): Promise<Scenario> {
   if (permits(purpose, 'speakerNotes')) return scenario;
 

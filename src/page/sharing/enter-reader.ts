@@ -18,7 +18,10 @@ function hasSomethingToRead({ notes, cursor, panes }: Place, isPhone: boolean): 
   return notes.length > 0 || (isPhone && (cursor.step > 0 || panes?.isDebuggerOpen === true));
 }
 
-/** Outside the reader, the table may be folded, and a phone shows only one pane at a time. */
+/**
+ * Returns the place with the pane of a note's mark in sight. Outside the reader, the table may be folded, and a phone
+ * shows only one pane at a time.
+ */
 function revealMark(place: Place, mark: NoteMark | undefined, isPhone: boolean): Place {
   if (mark === undefined) return place;
 

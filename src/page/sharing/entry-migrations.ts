@@ -13,7 +13,10 @@ import { toPaneFields } from './link-screen.ts';
 /** The migration at index N - 1 turns version N into the next. */
 const MIGRATIONS: readonly ((entry: never) => object)[] = [migrateVersion1, migrateVersion2];
 
-/** Entries are JSON text, which browsers clone ten times faster than objects. Null for an entry of a newer version. */
+/**
+ * Parses a history entry and migrates it. Null for an entry of a newer version. Entries are JSON text, which browsers
+ * clone ten times faster than objects.
+ */
 export function readHistoryEntry(data: unknown): HistoryEntry | null {
   const stored = (typeof data === 'string' ? JSON.parse(data) : data) as { readonly version?: number } | null;
   const version = stored?.version ?? 1;

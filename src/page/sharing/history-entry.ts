@@ -9,7 +9,9 @@ import { restoreTabFields } from '../store/view/page-actions.ts';
 
 /** What the page stores in an entry of the browser's history. entry-migrations.ts reads those of older versions. */
 
-/** Raise it, and add a migration, when a stored field changes its name or meaning. */
+/**
+ * The version of the entries' format. Raise it, and add a migration, when a stored field changes its name or meaning.
+ */
 export const ENTRY_VERSION = 3;
 
 export interface HistoryEntry {

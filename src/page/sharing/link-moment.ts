@@ -8,14 +8,23 @@ import { enterReader } from './enter-reader.ts';
 import type { FieldReader, FieldWriter } from './link-parts.ts';
 import { isPhone } from './link-screen.ts';
 
-/** The `moment` and `notes` parts of a link: how the sender's page named and framed the moment, and what was said about it. */
+/**
+ * The `moment` and `notes` parts of a link: how the sender's page named and displayed the moment, and what was said
+ * about it.
+ */
 
 /** The recipient's timeline reaches at most this many events beyond the link's moment. */
 const MAX_STEPS_AHEAD = 20_000;
-/** Any more of them are simulated once the picture is there. */
+/**
+ * The most steps ahead that are simulated before a link opens. If there are more, that waits until the picture is
+ * there.
+ */
 const MAX_STEPS_BEFORE_OPENING = 200;
 
-/** A title is true of its moment only, so no other moment's link carries it. With notes, it names their conversation. */
+/**
+ * Returns the title that a link to the cursor carries, or null. A title is true of its moment only, so no other
+ * moment's link has it. With notes, it names their conversation.
+ */
 export function findTitleAtCursor(state: Pick<Place, 'sharedMoment' | 'branchId' | 'cursor' | 'notes'>): string | null {
   const { sharedMoment, branchId, cursor, notes } = state;
   if (notes.length > 0) return sharedMoment?.title ?? null;

@@ -39,7 +39,7 @@ export interface LinkedRun {
 /** Yields its progress from 0 to 1 wherever that is known. The error is a message for the user. */
 type Reading<Value> = AsyncJob<Result<Value, string>, number | undefined>;
 
-/** The result is null for a link that names only a feature's task. */
+/** Reads the run of a link. The result is null for a link that names only a feature's task. */
 export async function* readRun(
   link: Exclude<PageLink, { kind: 'home' }>,
   context: ReadContext,

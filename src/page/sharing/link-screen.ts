@@ -74,7 +74,10 @@ function existsInRun(item: NonNullable<LinkScreen['selection' | 'whyNot']>, plac
   return item.step <= timeline.steps && item.i < timeline.eventsOf(item.step).length;
 }
 
-/** In a link, a pane is open if it is among the tabs. An embed names its panes in `view` instead. */
+/**
+ * Writes the open panes into a link. In a link, a pane is open if it is among the tabs. An embed names its panes in
+ * `view` instead.
+ */
 export const writePanes: FieldWriter = ({ state: { panes, tabs, linkOptions } }, { mode }) => {
   const isOpen = panes?.isDebuggerOpen === true;
   const hasPanes = mode !== 'embed' && linkOptions.mode !== 'embed' && (isOpen || tabs.length > 0);
@@ -103,7 +106,10 @@ function withPanes(place: Place, panes: LinkedPanes, page: AppState): Place {
   return { ...place, ...toPaneFields(panes, getPaneChoice({ ...page, ...place }, false).sidePanes) };
 }
 
-/** A link is about its event. Its empty lists close, and the others go behind the event's tab, which a phone then shows. */
+/**
+ * Reorders a link's tabs, since a link is about its event. Its empty lists close, and the others go behind the event's
+ * tab, which a phone then shows.
+ */
 function putEventBeforeLists(place: Place, page: AppState): Place {
   const { tabs, breakpoints, watches } = toPlaceUpdate(page, place);
   const others = tabs.filter((name) => !STRIP_PANES.some((list) => list === name));
@@ -115,15 +121,18 @@ function putEventBeforeLists(place: Place, page: AppState): Place {
   return { ...place, tabs: items.length > 0 ? [...front, openList] : front };
 }
 
-/** Released links may name a maximised area. Those of the picture need no tab, because it is always in sight. */
+/**
+ * The tab for each maximised area that released links may name. Those of the picture need no tab, because it is always
+ * in sight.
+ */
 const TABS_BY_MAXIMISED_AREA = new Map<string | null, string>([
   ['event', 'details'],
   ['time', 'spaceTime'],
 ]);
 
 /**
- * The story succeeds the event list of version 0.2. That version showed Space and time beside the list, so the diagram
- * comes to the front only if the link puts it first or maximises it.
+ * Translates the tabs of an older link. The story succeeds the event list of version 0.2. That version showed Space and
+ * time beside the list, so the diagram comes to the front only if the link puts it first or maximises it.
  */
 function toCurrentTabs(tabs: readonly string[], maximised: string | null): readonly string[] {
   const renamed = [...new Set(tabs.map((name) => (name === 'events' || name === 'list-events' ? 'story' : name)))];

@@ -26,7 +26,7 @@ import { NoteCaption } from './note-caption.tsx';
 import { describeNoteMark, listServerMarks, toNoteMark } from './note-marks.ts';
 import { discardNote, findOwnNoteAtCursor, getTitleText, pointNoteAt, writeNote, writeTitle } from './share-draft.ts';
 
-/** A link may not contain control characters, which pasted text can have. */
+/** Replaces control characters by spaces, and truncates the text. Pasted text can have them, and a link may not. */
 function toPlainText(typed: string, maxLength: number): string {
   return typed.replace(/[^\P{Cc}\n\t]/gu, ' ').slice(0, maxLength);
 }
@@ -84,7 +84,7 @@ export function NoteEditor({ isDocked }: Props) {
   );
 }
 
-/** Once the note has a text, a click or Enter in the picture chooses what it points at. */
+/** Lets a click or Enter in the picture choose what the note points at, once the note has a text. */
 function usePointing(isWriting: boolean): void {
   useEffect(() => {
     if (!isWriting) return;

@@ -55,7 +55,10 @@ export function listServerMarks(server: Address, world: World): readonly NoteMar
   return [{ kind: 'server', id: server }, ...columns.map((column): NoteMark => ({ kind: 'value', server, column }))];
 }
 
-/** `world` is the state at the note's moment. Without it, a message lacks its kind, and an entry its command. */
+/**
+ * Names what a note points at. `world` is the state at the note's moment. Without it, a message lacks its kind, and an
+ * entry its command.
+ */
 export function describeNoteMark(mark: NoteMark, world: World | null, { texts, name }: TextContext): string {
   const labels = texts.dialogs.share.notes.marks;
   switch (mark.kind) {

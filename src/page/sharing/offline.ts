@@ -31,7 +31,7 @@ export function registerServiceWorker(): void {
   }
 }
 
-/** On a bad connection the update check can hang for minutes. */
+/** How long to wait for the update check, which can hang for minutes on a bad connection. */
 const UPDATE_CHECK_TIMEOUT_MS = 5000;
 
 /**

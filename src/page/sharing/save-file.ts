@@ -25,7 +25,10 @@ export function downloadScenario(title: string | null = null): void {
   downloadFile(name, text, 'application/json');
 }
 
-/** In locales with a decimal comma, spreadsheets expect semicolons between cells and would read 22.5 as a date. */
+/**
+ * Returns the separator of CSV cells in the user's locale. In locales with a decimal comma, spreadsheets expect
+ * semicolons between cells and would read 22.5 as a date.
+ */
 export function getCsvSeparator(): ',' | ';' {
   return new Intl.NumberFormat().format(0.5).includes(',') ? ';' : ',';
 }

@@ -70,7 +70,7 @@ export function SharePane() {
   );
 }
 
-/** Tab then leads into the pane, and the arrow keys still move in time. */
+/** Focuses the pane itself, so that Tab leads into it and the arrow keys still move in time. */
 function takeFocus(pane: HTMLElement | null): void {
   pane?.focus({ preventScroll: true });
 }
@@ -158,7 +158,10 @@ function useSharedNoteCount(): number {
   return useAppState((state) => (canWriteDraft(state) ? Math.min(listNotesWithDrafts(state).length, MAX_NOTES) : 0));
 }
 
-/** The place may have notes that its link does not carry, such as those of other scenes in the playlist. */
+/**
+ * Whether the speaker's link would include speaker notes. The place may have notes that its link does not carry, such
+ * as those of other scenes in the playlist.
+ */
 async function canLinkCarrySpeakerNotes(): Promise<boolean> {
   if (!(await hasSpeakerNotes(appStore.getState()))) return false;
 
@@ -236,7 +239,7 @@ function RunOptions({ shareUrl, hasScenario, onProblem }: RunOptionsProps) {
   );
 }
 
-/** A file is a complete copy, unlike a link. */
+/** Whether the scenario's file would include speaker notes. A file is a complete copy, unlike a link. */
 function hasSpeakerNotesInFile(scenario: Scenario): boolean {
   const inScript = scenario.script !== undefined && scriptRuntimePort.peek()?.withoutNoteLines(scenario.script.text);
   const hasNoteLines = typeof inScript === 'string' && inScript !== scenario.script?.text;
@@ -253,7 +256,10 @@ export function ShareOption({ title, children }: { readonly title: string; reado
   );
 }
 
-/** Embeds and QR codes need no link preview, so they keep the plain link. */
+/**
+ * Returns the address with a link preview, if a feature provides one. Embeds and QR codes need no preview, so they keep
+ * the plain link.
+ */
 function getBestAddress(link: string): string {
   return getFeatures().reduce((best, { toShareUrl }) => toShareUrl?.(link) ?? best, link);
 }
@@ -263,7 +269,7 @@ type ProblemHandler = (problem: string) => void;
 interface ShareUrlState {
   /** Null until the first one has been built. */
   readonly shareUrl: ShareUrl | null;
-  /** Its successor, while that is being built. */
+  /** The URL that will replace this one, while it is being built. */
   readonly pending?: Promise<ShareUrl>;
 }
 

@@ -35,7 +35,10 @@ function forgetSavedDraft(draft: ShareDraft): void {
   savedNotes.update((pieces) => pieces.filter(({ text }) => text !== getDraftText(draft)));
 }
 
-/** *Your work* has the draft too, since a history entry can be dropped, and ends with its tab. */
+/**
+ * Edits the draft of a link, and saves it in *Your work* too, since a history entry can be dropped, and ends with its
+ * tab.
+ */
 function changeDraft(change: Partial<ShareDraft>): void {
   const before = appStore.getState();
   editShareDraft(change);
@@ -122,7 +125,10 @@ export function pointNoteAt(mark: NoteMark | undefined): void {
     replaceOwnNote(earlier, { text: earlier.text, ...getMomentAtCursor(state), ...(mark && { mark }) });
 }
 
-/** A run with a title of its own needs no other. Notes at several moments are not about what happens at one. */
+/**
+ * Suggests a title for the moment at the cursor, or returns an empty string. A run with a title of its own needs no
+ * other. Notes at several moments are not about what happens at one.
+ */
 function suggestTitle(state: AppState): string {
   const title = getScenarioTitle(state);
   if ((title !== undefined && title !== defaultScenario.title) || !isNarrated(state)) return '';

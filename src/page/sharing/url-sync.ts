@@ -40,7 +40,7 @@ const REFUSED_WRITE_RETRY = { delayMs: 2000, maxAttempts: 16 };
 /** Far below the limits of Chromium (2 MB) and Firefox (1 MB), although Chromium displays only the first 32 kB. */
 const MAX_ADDRESS_LENGTH = 65_536;
 
-/** A change of one of these may change the entry, or allow a write that had to wait. */
+/** The fields whose change may change the history entry, or allow a write that had to wait. */
 const WATCHED_FIELDS = [
   ...listFields(['document', 'view', 'tab', 'address']),
   'editId',
@@ -199,7 +199,10 @@ function rewriteEntry(entry: CurrentEntry): void {
   entry.stored = history.state;
 }
 
-/** The link of a route opens no run, so nothing else reads its language once the page has loaded. */
+/**
+ * Applies the language in a route's link. Such a link opens no run, so nothing else reads its language once the page
+ * has loaded.
+ */
 function followRouteLanguage(): void {
   const language = findUrlLanguage(location.hash);
   if (language !== null) void loadWithRetry('language', () => applyLinkLanguage(language));
@@ -209,7 +212,10 @@ function isSamePage(route: RouteLocation | null, other: RouteLocation | null): b
   return route?.place === other?.place && route?.part === other?.part;
 }
 
-/** Nothing is written during playback, or sooner than the delay allows. */
+/**
+ * Whether the place has changed since its history entry was written, apart from the cursor. Nothing is written during
+ * playback, or sooner than the delay allows.
+ */
 function hasUnwrittenChanges({ shown, opening }: CurrentEntry, state: AppState): boolean {
   if (opening !== null || shown?.runId !== state.runId) return false;
   return PLACE_FIELDS.some((name) => name !== 'cursor' && state[name] !== shown[name]);
@@ -240,7 +246,7 @@ function abandonFailedLink(entry: CurrentEntry): void {
   retryFailedLoads();
 }
 
-/** Some iframes refuse every write, so the retries are limited. */
+/** Whether to retry a refused history write. Some iframes refuse every write, so the retries are limited. */
 function needsRetry({ refusedWrites, opening }: CurrentEntry): boolean {
   return opening === null && refusedWrites > 0 && refusedWrites <= REFUSED_WRITE_RETRY.maxAttempts;
 }
@@ -290,7 +296,10 @@ async function sync(entry: CurrentEntry): Promise<void> {
   if (route !== null) write(!isSamePage(urlRoute, route), formatRouteLink(route, resultLinks.at(-1)));
 }
 
-/** A new edit, run or jump gets a history entry, so that Back undoes it. A seek, or more input to the same edit, does not. */
+/**
+ * Whether a change gets a history entry of its own, so that Back undoes it. A new edit, run or jump does. A seek, or
+ * more input to the same edit, does not.
+ */
 function needsNewEntry(shown: AppState | null, now: AppState): boolean {
   if (shown === null || shown.runId !== now.runId || shown.jumpCount !== now.jumpCount) return true;
   // A scene in the editor saves itself, so Back leaves it and undoes nothing.
@@ -428,7 +437,10 @@ function getHistoryPosition(): string {
   return `${history.length} ${location.href}`;
 }
 
-/** If the saved place is being restored, call this only afterwards, since another reload may be needed until then. */
+/**
+ * Discards the place that was saved on unload. If the saved place is being restored, call this only afterwards, since
+ * another reload may be needed until then.
+ */
 function clearUnloadState(): void {
   unloadState.set(null);
 }

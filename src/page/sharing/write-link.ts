@@ -37,7 +37,7 @@ import type { LinkParts } from './link-parts.ts';
 
 /** Turns what the gate has disclosed (disclosure.ts) into the hash of a link. */
 
-/** Features can supply their own kinds of link. */
+/** Returns the URL hash of a link. Features can supply their own kinds of link. */
 export function writeLink(requested: LinkViewOptions, content: Disclosed): Promise<string> {
   const { list } = content.state.linkOptions;
   const view = requested.list === undefined || list === undefined ? requested : { ...requested, list };

@@ -6,7 +6,7 @@ import type { SceneSurvey } from '../scene/survey-scene.ts';
 
 /** The parts that glide, in groups from the outside in. Cells make up for what their table's move leaves over. */
 const GLIDING_PARTS = ['.log-box, [data-host]', '[data-entry]'];
-/** These are drawn for the new arrangement, and appear as the others arrive. */
+/** Matches the parts that do not move. They are drawn for the new arrangement, and fade in as the others arrive. */
 const FADING_PARTS = '[data-at-seats], .region-content:not(:has(.log-box, [data-host])), .log-answer';
 
 type Part = HTMLElement | SVGGElement;
@@ -16,7 +16,10 @@ function identify({ dataset }: Part): string {
   return dataset['host'] ?? dataset['cell'] ?? 'table';
 }
 
-/** A highlight has the same shape in every state, unlike the marks in it. */
+/**
+ * Returns the box of a part's highlight, or else its own. A highlight has the same shape in every state, unlike the
+ * marks in it.
+ */
 function measure(part: Part): DOMRect {
   return (part.querySelector('.halo, :scope > .log-light') ?? part).getBoundingClientRect();
 }

@@ -20,7 +20,7 @@ export function useRaftWarning(): RaftWarning | null {
   return hasOwnProgram && reasons === texts.edits.code ? { kind: 'ownCode' } : { kind: 'notRaft', reasons };
 }
 
-/** Stands beside the title. */
+/** Says beside the title that the run is not standard Raft, and why. */
 export function NotRaftWarning() {
   const warning = useRaftWarning();
   const { edits, topbar } = useTexts();

@@ -41,7 +41,7 @@ function Progress() {
   );
 }
 
-/** Stays for as long as any work is not saved, except in front of an audience. */
+/** Warns for as long as any work is not saved, except in front of an audience. */
 function UnsavedWorkWarning() {
   const { notSaved, saveWork } = useTexts().missing;
   const isUnsaved = useSyncExternalStore(subscribeToUnsavedWork, hasUnsavedWork);

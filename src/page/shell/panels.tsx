@@ -24,7 +24,7 @@ const ProcessesView = lazyComponent(() => import('../diagrams/protocols/processe
 
 const showsSmallProtocol = ({ scenario }: AppStore): boolean => isSmallProtocol(scenario);
 
-/** Small protocols show the state of their processes in place of the logs. */
+/** Shows the logs or, for a small protocol, the state of its processes. */
 function LogsOrProcesses() {
   return useAppState(showsSmallProtocol) ? <ProcessesView /> : <LogsView />;
 }

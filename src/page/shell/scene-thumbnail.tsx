@@ -11,7 +11,7 @@ import { delay, runJob } from '#scheduler/run-job.ts';
 import type { Texts } from '#texts/texts.ts';
 import { useTexts } from '../store/texts.ts';
 
-/** Thumbnails are built one at a time, so that the page stays responsive. */
+/** The queue that builds thumbnails one at a time, so that the page stays responsive. */
 const thumbnails = pageState<{ queue: Promise<unknown> }>(() => ({ queue: Promise.resolve() }));
 
 /** A scene's thumbnail. It is decorative, so it stays empty if the scene fails to load. */

@@ -117,7 +117,10 @@ function focusActions(): void {
   document.querySelector<HTMLElement>('.action-bar button, .transport-play')?.focus({ preventScroll: true });
 }
 
-/** These load once the picture is there and the page has started, or earlier if the user opens one. */
+/**
+ * Mounts the menus and dialogs. They load once the picture is there and the page has started, or earlier if the user
+ * opens one.
+ */
 function MenusAndDialogs() {
   const hasStarted = useHasStarted();
   const isOpening = useLayout().shell === 'opening';

@@ -128,7 +128,10 @@ async function openPage({ loadFeatures, container, followsAddress }: PageOptions
   await commandsLoaded;
 }
 
-/** With the rows loaded, queued keys take effect in the order in which they were pressed. */
+/**
+ * The key handlers, which load together with the stepping by rows, so that queued keys take effect in the order in
+ * which they were pressed.
+ */
 const keyHandlers = lazyModule(() => import('../commands/key-handlers.ts'), [rowStepping]);
 
 /** Loads the commands once the picture is there, so that they do not delay it. */

@@ -172,7 +172,10 @@ function getKeptSpeed(store: AppStoreApi): number | null {
   return isKept ? state.speed : null;
 }
 
-/** A scene's speed suits its own events. Its what-ifs play at the automatic speed, unless the user has chosen one. */
+/**
+ * Returns the playback speed after entering or leaving a scene's what-if. A scene's speed suits its own events. Its
+ * what-ifs play at the automatic speed, unless the user has chosen one.
+ */
 function getSpeedAfterChange(state: AppState, before: AppState): number | null {
   const scene = findOriginalSceneBranch(state);
   const wasWhatIf = before.runId === state.runId && findOriginalSceneBranch(before) !== null;

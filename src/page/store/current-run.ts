@@ -159,7 +159,10 @@ interface RunRules {
   readonly headline: 'story' | 'stop' | 'event';
 }
 
-/** The top bar's switch keeps each kind, except that *Script* replaces a run that has no script. */
+/**
+ * What actions, the arrow keys and the headline do in each kind of run. The top bar's switch keeps each kind, except
+ * that *Script* replaces a run that has no script.
+ */
 const RULES: { readonly [Kind in RunKind]: RunRules } = {
   free: { action: 'join', arrows: 'rows', headline: 'story' },
   whatIf: { action: 'join', arrows: 'rows', headline: 'story' },
@@ -176,7 +179,10 @@ export function isShownToOthers({ linkOptions }: Pick<AppState, 'linkOptions'>):
 
 type ShownRunState = RunState & Pick<AppState, 'linkOptions' | 'scriptDraft'>;
 
-/** A script is a scene while it is shown to others, and in the editor of lectures, and for whoever gets it from elsewhere. */
+/**
+ * Whether a script is shown as a scene. It is while it is shown to others, in the editor of lectures, and for whoever
+ * gets it from elsewhere.
+ */
 function isScriptShownAsScene(state: ShownRunState): boolean {
   const { source } = state;
   const isReceived = source.kind === 'link' ? source.isDebugged !== true : ['own', 'scene'].includes(source.kind);

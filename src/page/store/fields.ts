@@ -174,7 +174,10 @@ export function listFields<S extends Scope, V extends Viewer = Viewer>(
   return rows.map(([name]) => name as FieldName<S, V>);
 }
 
-/** The result has each of the names, also those that `source` lacks, so that setting it clears them. */
+/**
+ * Copies the named fields. The result has each of the names, also those that `source` lacks, so that setting it clears
+ * them.
+ */
 export function pickFields<Source, Name extends keyof Source>(
   source: Source,
   names: readonly Name[],

@@ -9,7 +9,7 @@ import { PLAIN_PICTURE } from './view/pane-choice.ts';
 export const PLACE_FIELDS = listFields(['document', 'view']);
 const DOCUMENT_FIELDS = listFields(['document']);
 
-/** It has no branch yet. */
+/** A place with every field at its initial value. It has no branch yet. */
 export const EMPTY_PLACE: Place = readInitialFields('document', 'view');
 
 export function pickDocument(snapshot: RunDocument): RunDocument {
@@ -66,7 +66,7 @@ export function selectQueries(
   };
 }
 
-/** If the user and the link have the same breakpoint or watch, it stays the user's. */
+/** Merges the user's breakpoints and watches with those of a link. One that both have stays the user's. */
 export function combineQueries(own: DebugQueries, linked: DebugQueries): DebugQueries & Pick<Place, 'linkedQueries'> {
   const breakpoints = linked.breakpoints.filter(
     ({ trigger }) => !own.breakpoints.some((other) => isDeepEqual(other.trigger.stored, trigger.stored)),

@@ -84,12 +84,12 @@ const PIECES: WorkFormat<readonly SavedPiece[]> = { read: readPieces, write: JSO
 
 export const savedPrograms = persistedWork('programs', PIECES);
 
-/** The text of a scene is its scenario file. */
+/** The user's own scenes. The text of one is its scenario file. */
 export const savedScenes = persistedWork('scenes', PIECES);
 
 export const savedRules = persistedWork('typedRules', PIECES);
 
-/** Those that a copy has replaced, or that were cleared. The text of one is its file. */
+/** The playlists that a copy has replaced, or that were cleared. The text of one is its file. */
 export const savedPlaylists = persistedWork('formerPlaylists', PIECES);
 
 /** Drafts of links, each with all its notes. One is saved on every keystroke, and removed when its link is copied. */

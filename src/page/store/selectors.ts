@@ -23,7 +23,7 @@ export function isPresentationMode({ linkOptions }: AppState): boolean {
   return linkOptions.mode === 'presentation' || linkOptions.mode === 'speaker';
 }
 
-/** Returns whether this is the second window, which the speaker opened for the audience. */
+/** Returns whether this is the second window, which the speaker opened for the projector. */
 export function isProjectorWindow({ linkOptions }: AppState): boolean {
   return linkOptions.panels?.includes('follow') === true;
 }

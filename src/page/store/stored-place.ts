@@ -19,7 +19,10 @@ import type { Branch, Place, WayBack } from './types.ts';
 /** The fields that hold timelines or functions. All others are stored as they are. */
 type LiveField = 'branches' | 'wayBack' | 'linkedQueries';
 
-/** A field that is missing has its initial value, so a new field needs no migration. */
+/**
+ * A place in the form in which the history stores it. A field that is missing has its initial value, so a new field
+ * needs no migration.
+ */
 export interface StoredPlace extends Partial<Omit<Place, LiveField | 'linkOptions'>> {
   /** `linkOptions`, under the name that stored entries have. */
   readonly view?: Place['linkOptions'];

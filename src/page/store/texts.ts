@@ -15,7 +15,10 @@ import { showsEveryEvent } from './playback/stepping.ts';
 import { currentTimeline } from './selectors.ts';
 import type { AppState } from './types.ts';
 
-/** Most components read this. With a selector that keeps its identity, React does less for each of their renders. */
+/**
+ * A shared selector for the language, which most components read. With a selector that keeps its identity, React does
+ * less for each of their renders.
+ */
 const selectLanguage = (state: AppState): Language => state.language;
 
 /** Returns the UI texts in the user's language. */

@@ -29,14 +29,14 @@ const PADDING = 14;
 const MAX_LABEL_LETTERS = 14;
 /** A count of up to this many pins fans out when it is clicked. A larger one opens the list of actions. */
 const MAX_FANNED_PINS = 8;
-/** More pins would form a wall above a scene's stops, so they fold into one count. */
+/** The most pins that a scene shows. More would form a wall above its stops, so they fold into one count. */
 const MAX_SCENE_PINS = 9;
 
 const TICK_WIDTH = 7;
 
 type LabelledPin = Pin & PinExtent & { readonly label: string; readonly isTick?: true; readonly isNamed?: boolean };
 
-/** A client's command is a tick rather than a flag. Those too close together for that keep their labels. */
+/** Lays out the clients' commands as ticks rather than flags. Those too close together for that keep their labels. */
 function layOutTicks(pins: readonly LabelledPin[], width: number): PinGroup<LabelledPin>[] {
   const commands = pins.filter(
     ({ actions: [{ action, place, partOf }] }) =>
@@ -50,7 +50,7 @@ function measureLabel(label: string): number {
   return estimateTextWidth(label, FONT_SIZE) + PADDING;
 }
 
-/** A tick's label is centred on it. */
+/** Returns the left edge of a tick's label, which is centred on the tick as far as the row allows. */
 function getTickLabelLeft({ x, label }: LabelledPin, rowWidth: number): number {
   return clamp(x - measureLabel(label) / 2, 0, rowWidth - measureLabel(label));
 }

@@ -41,7 +41,7 @@ export const Pins = lazyComponent(
 const HEIGHT = 44;
 const STOPS_Y = 11;
 const TERMS_Y = 30;
-/** Below the event counter, which lies over the scrubber on a phone. */
+/** The y at which a violation's line begins: below the event counter, which lies over the scrubber on a phone. */
 const VIOLATION_TOP = 17;
 const STOP_WIDTH = 16;
 const NOTE_WIDTH = 22;
@@ -107,7 +107,7 @@ function* locateStops(timeline: Timeline, stops: readonly StopJson[]): Job<Pick<
   return { run, stops: finder.all() };
 }
 
-/** Leaves at most a fifth of the track empty. */
+/** The factor by which the track's time span grows. It leaves at most a fifth of the track empty. */
 const SPAN_GROWTH = 1.25;
 
 /** Returns the scrubber's time range in µs. It grows in steps, so that marks rarely move. */

@@ -55,7 +55,10 @@ export function goToPin({ atUs, actions }: Pin, element: Element): void {
   else state.seekTime(atUs);
 }
 
-/** A steering command's actions name the messages of their own moment, so they would fail at any other. */
+/**
+ * Whether a pin can be dragged to another time. A steering command's actions name the messages of their own moment, so
+ * they would fail at any other.
+ */
 function isMovable({ actions }: Pin): boolean {
   return actions[0].partOf === undefined;
 }

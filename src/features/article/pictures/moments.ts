@@ -71,7 +71,7 @@ function getInput(run: FigureRun, atMs: number): FigureInput {
   return { ...createFigureInput(run.scenario, run.timeline, getMoment(run, atMs), 0, en), omits };
 }
 
-/** All panels of a figure fit on a phone together. */
+/** Returns the size of each ring in a figure with this many panels, so that all fit on a phone together. */
 function getRingSize(panels: number): Size {
   return { width: PANEL_WIDTH, height: [320, 240][panels - 1] ?? 190 };
 }
@@ -129,7 +129,7 @@ function omitClasses(figure: Figure, classes: RegExp): Figure {
   return { ...figure, marks: omitMarks(figure.marks, ({ className = '' }) => classes.test(className)) };
 }
 
-/** The handle is at the end of a server's timer arc, or on the cut between two neighbours. */
+/** Returns the position of a drag handle: at the end of a server's timer arc, or on the cut between two neighbours. */
 function locateHandle(input: FigureInput, size: Size, { server, value }: DragControl): Point {
   const { timeline, step, atUs } = input;
   const layout = layOutRing(input, size);

@@ -66,7 +66,10 @@ export function expectSuccess(step: number): void {
   latest().failingStep = step;
 }
 
-/** To be called with each final verdict on the user's own code. */
+/**
+ * Plays the successful run when a step that failed has come to pass. Call this with each final verdict on the user's
+ * own code.
+ */
 export function playIfNewlyPassed(step: number, verdict: Judgement): void {
   if (!isFlawless(verdict)) {
     expectSuccess(step);

@@ -12,7 +12,10 @@ import { appStore } from '#page/store/store.ts';
 import type { AppState } from '#page/store/types.ts';
 import { findTeachingStep } from '../model/steps.ts';
 
-/** Changes whenever the run may have gone wrong: a failing line shows only as a crashed server. */
+/**
+ * Counts the violations so far and the crashed servers, so it changes whenever the run may have gone wrong. A failing
+ * line shows only as a crashed server.
+ */
 function countTroubles(state: AppState): number {
   const violations = currentTimeline(state).violations.filter(({ step }) => step <= state.cursor.step);
   return violations.length + getWorldAtCursor(state).hosts.filter(({ up }) => !up).length;

@@ -23,7 +23,7 @@ export interface ValueContext {
   readonly sends: readonly SentDetail[];
 }
 
-/** Enough for all servers of a cluster. */
+/** The most items that are shown of a collection, which is enough for all servers of a cluster. */
 const MAX_LISTED_ITEMS = 9;
 
 /** Says what a line compared or changed. For a loop, `round` is the one that is shown. */

@@ -26,7 +26,9 @@ export function MessageButtons({ visit, values, startsPath }: Props) {
   return sent !== undefined && <ReceiverButton sent={sent} values={values} />;
 }
 
-/** A jump removes its button. The listing takes the focus, and passes it on to the new path. */
+/**
+ * Moves the keyboard focus to the listing, because a jump removes its button. The listing passes it on to the new path.
+ */
 function keepFocusInListing({ currentTarget, detail }: MouseEvent<HTMLElement>): void {
   const isByKeyboard = detail === 0;
   if (isByKeyboard) focusInSight(currentTarget.closest<HTMLElement>('.code-view'));

@@ -25,7 +25,10 @@ import { type DebuggerTexts, getDebuggerTexts } from '../texts/index.ts';
 import { describeStepPreview } from './describe-choices.ts';
 import { chooseNextEvent, undoLastChoice } from './scheduling.ts';
 
-/** The engine lists such a write, because links store a choice as its position in that list. */
+/**
+ * Whether a choice completes a disk write that hangs. The engine lists such a write, because links store a choice as
+ * its position in that list.
+ */
 function isHangingWrite({ hosts }: World, choice: StepChoice): boolean {
   if (choice.do !== 'takeWrite') return false;
   return hosts[choice.server - 1]?.writes.find(({ ordinal }) => ordinal === choice.write)?.dueAtUs === Infinity;

@@ -17,7 +17,7 @@ type Notation = readonly [theirs: string, operator: Operator, own: string] | rea
 
 const MIRRORS: Readonly<Record<Operator, Operator>> = { '=': '=', '≠': '≠', '<': '>', '>': '<', '≤': '≥', '≥': '≤' };
 
-/** These stand on the right, so that it reads `copies 3 ≥ majority 3`. */
+/** The names of the values that stand on the right of a comparison, so that it reads `copies 3 ≥ majority 3`. */
 const LIMITS: ReadonlySet<string> = new Set([
   'majority',
   'oldMajority',
@@ -182,8 +182,9 @@ export function formatComparison(
 }
 
 /**
- * The rule for stale replies gets the term in which a pre-vote was asked for, which no message has. A grant is shown by
- * its own term, which must be ahead, and a refusal is never stale by its term. Null for any other comparison.
+ * Formats the check for a stale reply to a pre-vote, or returns null for any other comparison. The rule gets the term
+ * in which the pre-vote was asked for, which no message has. A grant is shown by its own term, which must be ahead, and
+ * a refusal is never stale by its term.
  */
 function formatPreVoteTerm({ comparison, own }: ExplainedComparison, { input }: StepDecision): string[] | null {
   if (comparison !== 'responseIsOfOlderTerm' || input.type !== 'MessageReceived') return null;

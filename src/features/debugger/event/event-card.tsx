@@ -152,7 +152,7 @@ function formatEventNumber(step: number, { texts, name }: DebuggerTextContext): 
   return name.script?.isBesideCode === true ? stepEvent(line, step) : lineEvent(line, step);
 }
 
-/** Most events have no mark in the story that could open their menu. */
+/** Opens the event's menu. Most events have no mark in the story that could open it. */
 function MenuButton({ step, i }: { readonly step: number; readonly i: number }) {
   const { card } = useFeatureTexts(getDebuggerTexts);
   return (

@@ -123,7 +123,10 @@ function EntryPanel({ index, term }: { readonly index: number; readonly term: nu
   );
 }
 
-/** Of a committed entry the milestones say enough, and they are all there is for one that no client has sent. */
+/**
+ * Shows the history of an entry's command, or else the entry's milestones. Of a committed entry those say enough, and
+ * they are all there is for one that no client has sent.
+ */
 function EntryHistory({ entry, isCommitted }: { readonly entry: EntryId; readonly isCommitted: boolean }) {
   const history = useCommandHistory(entry);
   const isFromClient = typeof history !== 'string';

@@ -13,7 +13,7 @@ export interface EditEffect {
   readonly differs: boolean;
 }
 
-/** Under a steady load, a run does not settle for minutes. */
+/** The most steps to look ahead for an edit's effect. Under a steady load, a run does not settle for minutes. */
 const MAX_STEPS_AHEAD = 2_000;
 
 /**

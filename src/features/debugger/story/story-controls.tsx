@@ -43,7 +43,10 @@ export function goToStep(step: number): void {
   if (kind !== undefined && kind !== 'server' && kind !== 'client') appStore.getState().select(null);
 }
 
-/** The story is redrawn by most commands, so the focus returns to the story and not to the mark. */
+/**
+ * Opens the menu of a mark in the story. Most commands redraw the story, so the focus returns to the story and not to
+ * the mark.
+ */
 function openStoryMenu(target: MenuTarget, click: MouseEvent<HTMLElement>): void {
   const { currentTarget, clientX, clientY, detail, type } = click;
   const at = detail === 0 && type === 'click' ? getElementCentre(currentTarget) : { x: clientX, y: clientY };
@@ -204,8 +207,8 @@ interface LineProps extends EventLine, Pick<Props, 'onPress'> {
 }
 
 /**
- * A click on a line goes to its event, and its grip works like a mark. Memoized, so that scrolling describes only the
- * events that come into range.
+ * One event's line in the story. A click goes to the event, and its grip works like a mark. Memoized, so that scrolling
+ * describes only the events that come into range.
  */
 const Line = memo(function Line({ timeline, step, i, top, bottom, event, isCurrent, onPress }: LineProps) {
   const texts = useFeatureTexts(getDebuggerTexts);

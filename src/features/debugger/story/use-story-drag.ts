@@ -14,7 +14,10 @@ import { createTimeScale, type StorySheet } from './story-sheet.ts';
 /** The pointer must travel this many px before a press becomes a drag. */
 export const DRAG_THRESHOLD = 5;
 
-/** The run and the scale are those from the start of the drag, so that retelling the story does not move the target. */
+/**
+ * A drag in progress. The run and the scale are those from its start, so that retelling the story does not move the
+ * target.
+ */
 interface Drag {
   readonly edit: ActionEdit;
   readonly movable: Movable;

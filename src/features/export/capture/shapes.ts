@@ -132,7 +132,7 @@ export function drawText(node: Text, style: CSSStyleDeclaration, scale: number):
   }));
 }
 
-/** A decoration is not inherited, but also applies to the text of descendants. */
+/** Whether a text node is struck out. A decoration is not inherited, but also applies to the text of descendants. */
 function isStruckOut({ parentElement: parent }: Node): boolean {
   if (parent === null) return false;
   const { textDecorationLine, display } = getComputedStyle(parent);
@@ -182,7 +182,7 @@ export function drawSvg(svg: SVGSVGElement, box: DOMRect, scale: number): Shape 
   return { box, render };
 }
 
-/** Only the page uses these. */
+/** Matches the attributes that only the page uses, and that an export removes. */
 const INTERACTIVE_ATTRIBUTE = /^(data-|aria-|role$|tabindex$)/;
 const TEXT_ATTRIBUTE = /^(font-|text-anchor$|dominant-baseline$)/;
 

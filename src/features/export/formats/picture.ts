@@ -54,7 +54,10 @@ export type FigureName = keyof typeof FIGURE_BUILDERS;
 export const EXPORT_VIEWS = { ...FIGURE_BUILDERS, story: buildStoryFigure };
 export type ExportViewName = keyof typeof EXPORT_VIEWS;
 
-/** At a stop that shows the diagram for its bars, an export fades the same messages as the page. */
+/**
+ * Returns the messages that an export does not fade. At a stop that shows the diagram for its bars, they are the same
+ * as on the page.
+ */
 function listKeptMessages({ timeline, stops, step, atUs }: FigureInput): FigureInput['keptMessages'] {
   if (!dependsOnDurations(timeline.spec)) return undefined;
 
@@ -63,7 +66,10 @@ function listKeptMessages({ timeline, stops, step, atUs }: FigureInput): FigureI
   return (focus.messages ?? []).flatMap((name) => parseMessageRef(name) ?? []);
 }
 
-/** The frames of a recording must have one size, so each has space for a pair and shows no more. */
+/**
+ * The number of tally columns in a recording. Its frames must have one size, so each has space for a pair and shows no
+ * more.
+ */
 const RECORDED_TALLY_COLUMNS = 2;
 
 function buildTableLayers(input: FigureInput): TableLayers {
@@ -72,7 +78,7 @@ function buildTableLayers(input: FigureInput): TableLayers {
   return createTableLayers(deriveFigureView(input), { ...input, reservedColumns, isLimited });
 }
 
-/** Each frame of a recording has its own topic. */
+/** Derives the view of a figure's moment. Each frame of a recording has its own topic. */
 function deriveFigureView(input: FigureInput): MomentView {
   return deriveMomentView(input.recording === undefined ? input : { ...input, topic: undefined, isMoving: true });
 }

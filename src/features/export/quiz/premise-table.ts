@@ -31,7 +31,9 @@ const EMPTY_CELL = '–';
 /** More do not fit on a sheet of paper, so only the end of longer logs is listed. */
 const MAX_LOG_COLUMNS = 16;
 
-/** `isComplete` is false if the logs are too long for the table. */
+/**
+ * Builds the table of the servers' state for a question. `isComplete` is false if the logs are too long for the table.
+ */
 export function buildPremiseTable(heading: string, input: TableInput): { table: Premise; isComplete: boolean } {
   const { view, hidden, texts } = input;
   const servers = listLogRows(view.world);

@@ -69,7 +69,10 @@ function toParagraph(text: string): Premise[] {
   return text === '' ? [] : [{ kind: 'paragraph', text }];
 }
 
-/** The state that a script begins with is given, so none of it is hidden. Null if all servers begin empty. */
+/**
+ * Builds the table of the state that a script begins with. That is given, so none of it is hidden. Null if all servers
+ * begin empty.
+ */
 function buildStartingTable(heading: string, { timeline, stop }: AskedQuestion, context: QuizContext): Premise | null {
   const view = new ClusterView(timeline.spec, timeline.worldAt(0));
   const isEmpty = view.serverIds.every((id) => view.server(id)?.currentTerm === 0);
@@ -102,7 +105,10 @@ function describeRules(
     : { kind: 'list', text: premises.settings, items };
 }
 
-/** An action can change the switches of single servers during a run. */
+/**
+ * Describes the switches that differ from the defaults, by server, since an action can change those of single servers
+ * during a run.
+ */
 function describeSwitches(view: ClusterView, { texts, name }: QuizContext): string[] {
   const { switches, options } = texts.dialogs.settings;
   const settings: string[] = [];
@@ -148,7 +154,10 @@ function describeStep(stop: RunStop, { texts, localize }: QuizContext): string {
   return sentences.join(' ');
 }
 
-/** A script's steps do not say which messages are left over. A timed scene's own texts name those that matter. */
+/**
+ * Lists the messages in flight in a script, whose steps do not say which are left over. A timed scene's own texts name
+ * those that matter.
+ */
 function describeMessages(view: ClusterView, { parts }: RunStop, { texts, name }: QuizContext): Premise[] {
   if (parts === undefined) return [];
 

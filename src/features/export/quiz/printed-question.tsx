@@ -14,7 +14,7 @@ interface Props {
   readonly item: QuizItem;
 }
 
-/** `children` are pictures of the moment. */
+/** Prints a question with its premises. `children` are pictures of the moment. */
 export function PrintedQuestion({ number, item, children }: Props & { readonly children?: ReactNode }) {
   const { premises } = useFeatureTexts(getPicturesTexts);
   return (
@@ -33,7 +33,7 @@ export function PrintedQuestion({ number, item, children }: Props & { readonly c
   );
 }
 
-/** Steps and cells can repeat, so `Children.map` keys them by their position. */
+/** Prints one premise of a question. Steps and cells can repeat, so `Children.map` keys them by their position. */
 function PrintedPremise({ premise }: { readonly premise: Premise }) {
   const List = premise.kind === 'steps' ? 'ol' : 'ul';
   return (
@@ -95,7 +95,7 @@ function AnswerSpace({ item }: Pick<Props, 'item'>) {
   return <div className="printed-lines">{answerKey?.kind === 'index' && premises.writeIndex}</div>;
 }
 
-/** Nobody types a longer link. */
+/** The longest link that is printed. Nobody types a longer one. */
 const MAX_PRINTED_LINK_LENGTH = 120;
 
 function Caveat({ caveat, link }: Pick<QuizItem, 'caveat' | 'link'>) {
@@ -112,7 +112,10 @@ function Caveat({ caveat, link }: Pick<QuizItem, 'caveat' | 'link'>) {
   );
 }
 
-/** `title` names the question's scene. It can give the answer away, so only the key has it. */
+/**
+ * Prints a question's entry in the answer key. `title` names the question's scene. It can give the answer away, so only
+ * the key has it.
+ */
 export function PrintedAnswer({ number, item, title }: Props & { readonly title?: string }) {
   const { question, right, because, key } = item;
   return (

@@ -77,7 +77,10 @@ export interface RetryRun {
   readonly replyStep: number;
 }
 
-/** The runs are compared event by event, in the background. */
+/**
+ * The latest step of a lost reply for which a retry is offered. The runs are compared event by event, in the
+ * background.
+ */
 const MAX_COMPARED_STEPS = 10_000;
 const STEPS_PER_BATCH = 100;
 

@@ -47,9 +47,9 @@ const REPAIRS: Weights = [
   [2, 'healAll'],
 ];
 const ANY: Weights = [...CRASHES, ...PARTITIONS, ...REPAIRS];
-/** At the automatic speed, a round takes about half a minute. */
+/** The faults to draw from in each round. At the automatic speed, a round takes about half a minute. */
 const ROUNDS = [CRASHES, PARTITIONS, ANY, ANY];
-/** A fault may have no target, such as a restart while all servers run. */
+/** How often to draw before giving up on a fault. One may have no target, such as a restart while all servers run. */
 const MAX_DRAWS = 20;
 
 /** What a stretch that violates no safety rule comes to. Plain data, because the browser's history stores it. */
@@ -104,7 +104,10 @@ class Planner {
     this.wait(1);
   }
 
-  /** A script or a scene may have stopped the election timers, and then no fault would be followed by an election. */
+  /**
+   * Unfreezes the election timers. A script or a scene may have stopped them, and then no fault would be followed by an
+   * election.
+   */
   releaseTimers(): void {
     this.act(listRepairActions(this.run.spec, this.open()).filter((action) => action.do === 'unfreezeTimer'));
   }
@@ -137,7 +140,10 @@ class Planner {
     this.wait(this.timeoutUs);
   }
 
-  /** A new leader commits the entries of its predecessors only together with one of its own. */
+  /**
+   * Waits for the cluster to recover, and sends a command if the leader has no entry of its term. A new leader commits
+   * the entries of its predecessors only together with one of its own.
+   */
   awaitRecovery(): void {
     const leader = findStableLeader(this.world());
     if (leader !== null && leader.log.lastTerm < leader.currentTerm) this.sendCommand();

@@ -68,7 +68,7 @@ import { runJudgeCodeCommand } from './judge-code.ts';
 const messages = en.findRun;
 
 const DEFAULT_SECONDS = '30';
-/** Code needs a scenario only for its switches. */
+/** The scenario for code that comes without one. Code needs a scenario only for its switches. */
 const BASIC_RAFT_LINK = '#/run?servers=3';
 
 /** What `raftlight search` looks for, where it starts, and how long it may take. */

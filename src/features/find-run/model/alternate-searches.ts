@@ -9,7 +9,10 @@ interface SearchBudget {
 }
 
 const EVENTS_PER_BATCH = 200;
-/** Stalls are easier to find than violations, so they get a third of the events. */
+/**
+ * The events of the search for violations for each one of the search for stalls. Stalls are easier to find, so they get
+ * a third of all events.
+ */
 const SAFETY_SHARE = 2;
 
 /** Advances the two searches behind a verdict in turn. `stalls` is null if a stall is already known. */

@@ -57,7 +57,10 @@ export interface FoundViolation {
   readonly continuesScript?: boolean;
 }
 
-/** A longer run is no counterexample that anybody would read, and shortening it would take too long. */
+/**
+ * The longest run that is written as a script. A longer one is no counterexample that anybody would read, and
+ * shortening it would take too long.
+ */
 const MAX_STEPS = 5000;
 
 /** Writes the shortest script that it can find with the same violation as a run. Null if no script reproduces it. */
@@ -90,8 +93,8 @@ export function* writeCounterexample(found: FoundViolation): Job<ScriptedCounter
 }
 
 /**
- * A lost entry is the plainest harm, and then comes the first violated guarantee. If the run breaks one, the warning signs
- * before it, such as an early commit, are no substitute.
+ * Orders the violated invariants, the plainest harm first. A lost entry is the plainest harm, and then comes the first
+ * violated guarantee. If the run breaks one, the warning signs before it, such as an early commit, are no substitute.
  */
 function rankHarms(violations: readonly Violation[]): InvariantName[] {
   const harms = violations.filter(isGuaranteeViolation);
@@ -100,7 +103,9 @@ function rankHarms(violations: readonly Violation[]): InvariantName[] {
   return [...new Set(ranked.map(({ invariant }) => invariant))];
 }
 
-/** Entries that look alike are hard to follow, so every command becomes a write of a new value. */
+/**
+ * Returns a mapper that turns commands into writes of new values, because entries that look alike are hard to follow.
+ */
 function createCommandMapper(prefix: string, keepsReads: boolean): CommandMapper {
   const nextWrite = createWriteSource(prefix);
   return (operation) => (keepsReads && operation.kind === 'get' ? { kind: 'get', key: 'x' } : nextWrite());

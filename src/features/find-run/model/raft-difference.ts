@@ -66,7 +66,7 @@ function findReplyDifference(world: World, raftWorld: World): RaftDifference['re
   return null;
 }
 
-/** A script has a single client. */
+/** Returns the finished operations of all clients in one list, since a script has a single client. */
 function listFinishedOperations({ hosts }: World): FinishedOperation[] {
   return hosts.flatMap(({ state }) => (state.kind === 'client' ? state.finished.toArray() : []));
 }

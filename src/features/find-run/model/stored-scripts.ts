@@ -78,7 +78,7 @@ function withRules(source: string, rules: RuleSources): string {
   return [...setup, ...ruleLines, ...steps].join('\n');
 }
 
-/** Custom rules are judged without switches or changes of members. */
+/** Whether a scenario sets no switches. Custom rules are judged without switches or changes of members. */
 function isBasicRaft({ raft = {} }: Scenario): boolean {
   return Object.keys(raft).length === 0;
 }

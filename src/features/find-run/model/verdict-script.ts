@@ -21,7 +21,10 @@ const MAX_EVENTS = 60_000;
 const MAX_RUNS = 4;
 const EVENTS_PER_BATCH = 100;
 
-/** Some runs depend on what no script can say. Those of other seeds may not. */
+/**
+ * Searches with other seeds for a counterexample that can be written as a script. Some runs depend on what no script
+ * can say.
+ */
 function* writeOtherRun(rules: RuleSources): Job<ScriptedCounterexample | null> {
   const base: Scenario = { raftlight: 1, servers: SEARCHED_CLUSTER_SIZES[0], rules };
   let eventsLeft = MAX_EVENTS;

@@ -60,7 +60,10 @@ export interface ComparisonDrawing {
 
 const LINE_GAP = 6;
 
-/** If only one side is shown, Raft's decision is repeated below the wrong one. */
+/**
+ * Draws a counterexample for comparison with Raft's run. If only one side is shown, Raft's decision is repeated below
+ * the wrong one.
+ */
 export function drawComparison(runs: ComparedRuns, options: ComparisonOptions): ComparisonDrawing {
   const { first, textHeights, isStacked, showsBoth, texts } = options;
   const instead = showsBoth ? [] : (runs.raft?.labels ?? []).filter(({ kind }) => kind === 'instead');
@@ -165,7 +168,7 @@ function measureLabel(text: string): number {
   return estimateTextWidth(text, FontSize.caption) + 1.5 * PILL_PADDING;
 }
 
-/** The edge can push a long label towards the next lane. It then has to say whose it is. */
+/** Puts the server's name before a long label that the edge has pushed towards the next lane. */
 function nameIfDisplaced(label: LaneLabel, name: string, layout: StoryLayout): LaneLabel {
   const x = getLaneX(layout, label.server);
   const displacement = measureLabel(label.text) / 2 - Math.min(x, layout.width - x);
@@ -173,7 +176,7 @@ function nameIfDisplaced(label: LaneLabel, name: string, layout: StoryLayout): L
   return isAmbiguous ? { ...label, text: `${name} · ${label.text}` } : label;
 }
 
-/** Each label is centred on its lane, below the earlier ones that it would overlap. */
+/** Draws each label centred on its lane, below the earlier ones that it would overlap. */
 function drawLabels(labels: readonly LaneLabel[], top: number, layout: StoryLayout): Block {
   const boxes: { readonly x: number; readonly y: number; readonly width: number }[] = [];
 

@@ -25,7 +25,10 @@ const judging = pageState(() => ({ controller: new AbortController() }));
 
 type JudgedRun = Pick<AppState, 'scenario' | 'source'>;
 
-/** An exercise is judged under the default switches, whatever its current test sets. */
+/**
+ * Returns the code to judge, with its switches. An exercise is judged under the default switches, whatever its current
+ * test sets.
+ */
 function getSubject(run: JudgedRun): CodeSubject | null {
   const subject = getCodeSubject(run.scenario);
   const suite = getCodeExercise(run);

@@ -142,7 +142,7 @@ export function stopSearch(): void {
   endSearch(true);
 }
 
-/** The best run is written as a script, in time slices. */
+/** Stops the search, and writes its best run as a script, in time slices. */
 function endSearch(wasStopped: boolean): void {
   const session = searchSessionStore.getState().now;
   if (session === null || !isSearching(session)) return;

@@ -68,7 +68,10 @@ interface SummaryContent {
   readonly show?: () => void;
 }
 
-/** While the run of a finding is open, the row is about that one, unless a worse one is known. */
+/**
+ * The row that sums up the verdict. While the run of a finding is open, it is about that one, unless a worse one is
+ * known.
+ */
 function Summary({ verdict, testMenu }: { readonly verdict: Judgement | null; readonly testMenu: ReactNode }) {
   const texts = useFeatureTexts(getSearchTexts);
   const open = useAppState((state) => findUnchangedExample(state, currentTimeline(state))?.finding ?? null);

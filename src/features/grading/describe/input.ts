@@ -28,7 +28,7 @@ export function describeLayout({ layout }: ClassSubmissions, { grading }: Gradin
   return layout === 'list' || layout === 'files' ? grading.layouts[layout] : grading.layouts.export(layout);
 }
 
-/** The JSON output has all of them. */
+/** The most files that a message names. The JSON output has all of them. */
 const MAX_NAMED_FILES = 5;
 
 /** Says what was skipped or guessed. `canvasChoice` tells how to declare an export of Canvas. */

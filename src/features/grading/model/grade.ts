@@ -40,7 +40,7 @@ export interface TaskOutcome {
 
 export type Outcome = LabOutcome | TaskOutcome | { readonly kind: 'error'; readonly message: string };
 
-/** An exception affects only this attempt. */
+/** Grades one attempt. An exception becomes its outcome, and so affects no other attempt. */
 export function* gradeAttempt(attempt: Attempt, dueStep: number): Job<Outcome> {
   try {
     return attempt.kind === 'lab' ? yield* gradeProgram(attempt.code, dueStep) : yield* gradeTask(attempt);

@@ -8,7 +8,7 @@ export interface PastedProgram {
 
 const PROGRAM_LINE = /^(?:declare (?:persistent|volatile):|on \w+\(.*\) *:)/m;
 const DEFINITION = /^(?:declare \w+:|(?:on|def) \w+\()/;
-/** `#/` begins a link. */
+/** Matches a comment line, but not `#/`, which begins a link. */
 const COMMENT = /^#(?!\/)/;
 /** A call, an assignment, the head of a block, or a jump. */
 const STATEMENT = /^\s*(?:[\w.[\]]+(?:\(| ?[-+]?= )|(?:if|elif|else|for|while)\b.*:|(?:return|pass|break|continue)\b)/;

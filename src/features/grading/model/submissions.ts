@@ -93,10 +93,13 @@ interface StudentFile {
 
 const MAX_NAME_LENGTH = 60;
 
-/** A student may hand in an archive, which the platform then puts into its own. */
+/** How deeply archives may be nested. A student may hand in an archive, which the platform then puts into its own. */
 const MAX_ARCHIVE_DEPTH = 2;
 
-/** `isCanvas` is the lecturer's word that the files are an export of Canvas. */
+/**
+ * Reads the chosen files and archives into the submissions of a class. `isCanvas` is the lecturer's word that the files
+ * are an export of Canvas.
+ */
 export async function* readSubmissions(
   chosen: readonly InputFile[],
   isCanvas = false,
@@ -321,7 +324,7 @@ function listRowSubmissions(file: string, list: ClassList, listName: string, sho
   }));
 }
 
-/** A file that cannot be read may be a program, so it is not among these. */
+/** The kinds of file that hold no work. A file that cannot be read may be a program, so it is not among these. */
 const WITHOUT_WORK: readonly HandedIn['kind'][] = ['officeDocument', 'unknownKind', 'emptyFolder'];
 
 function findAttachments(files: readonly StudentFile[]): Set<StudentFile> {

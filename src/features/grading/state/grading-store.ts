@@ -101,7 +101,7 @@ export function clearGrades(): void {
   gradingStore.setState({ graded: null, problem: null, isCanvas: false });
 }
 
-/** One core is left to the page. */
+/** The most workers that grade at once. One core is left to the page. */
 const MAX_WORKERS = 4;
 
 /** Grades the attempts that have no outcome yet. */

@@ -112,7 +112,7 @@ function AnswerKey({ stop, index }: { readonly stop: StopJson; readonly index: n
   return key !== null && <p role="status">{author.answerKey(formatGuess(context, stop, key))}</p>;
 }
 
-/** Tab lands on a radio button between two fields. Keys pressed there must not act as shortcuts. */
+/** Keeps plain key presses from acting as shortcuts, since Tab lands on a radio button between two fields. */
 function keepKeys(event: KeyboardEvent): void {
   if (!event.ctrlKey && !event.metaKey) event.stopPropagation();
 }

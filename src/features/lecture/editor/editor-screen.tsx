@@ -126,7 +126,7 @@ function SceneBar() {
   );
 }
 
-/** If saving fails, the page's own warning takes its place. */
+/** Says that the work is saved. If saving fails, the page's own warning takes its place. */
 function SavedNote() {
   const { author } = useFeatureTexts(getLectureTexts);
   const isUnsaved = useSyncExternalStore(subscribeToUnsavedWork, hasUnsavedWork);

@@ -28,7 +28,7 @@ import { openEntry } from './open-entry.ts';
 
 /** Creates, copies and deletes whole lectures, and adds to one from outside the editor. */
 
-/** A lecture that comes from another browser keeps its ID, so that its students keep their ticks. */
+/** Saves a new lecture. One that comes from another browser keeps its ID, so that its students keep their ticks. */
 function createLecture({ id, title = '', list }: Lecture): SavedLecture {
   for (const blank of getSavedLectures().filter(isBlank)) removeLecture(blank.id);
 

@@ -17,7 +17,7 @@ import { getEditedLecture } from './lecture-changes.ts';
 
 const findScene = ({ id }: { readonly id: string }) => LIBRARY.find((scene) => scene.id === id) ?? [];
 
-/** The scenes of the 45-minute lecture are the usual choice, and so come first. */
+/** The library's scenes. Those of the 45-minute lecture are the usual choice, and so come first. */
 const ALL_SCENES = [...new Set([...NAMED_PLAYLISTS['short-lecture'].flatMap(findScene), ...LIBRARY])];
 
 /** Adds scenes of the library to the open lecture, one click each. */

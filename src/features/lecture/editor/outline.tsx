@@ -151,7 +151,7 @@ interface EntryProps {
   readonly entry: LectureEntry;
 }
 
-/** An empty field returns to the estimate. */
+/** Edits the minutes that are planned for an item. An empty field returns to the estimate. */
 function MinutesField({ lecture, entry: { key, item } }: EntryProps) {
   const { author } = useFeatureTexts(getLectureTexts);
   const index = lecture.entries.findIndex((other) => other.key === key);

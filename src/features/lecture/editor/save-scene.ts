@@ -22,7 +22,7 @@ import { getOpenScenario, getSceneState } from './open-scene.ts';
 /** The stored scenario that the open run has come from, or was last saved as. Absent for a scene of the library. */
 export const synced = pageState<{ scenario?: Scenario | undefined }>(() => ({}));
 
-/** A script has a title only if it begins with a comment. */
+/** Gives a script its stored title unless it has one, as it does only if it begins with a comment. */
 export function withStoredTitle(scenario: Scenario, { own }: SceneItem): Scenario {
   const title = own?.scenario.title;
   return scenario.script === undefined || title === undefined ? scenario : { title, ...scenario };
@@ -37,7 +37,10 @@ function hashAt(timeline: Timeline, step: number): string {
   return stateHash(copy.worldAt(Math.min(step, copy.steps)));
 }
 
-/** An edited scene starts from the whole scene's time slot, so that a small edit does not shift the lecture's plan. */
+/**
+ * Returns the minutes to plan for an edited scene. They start from the whole scene's time slot, so that a small edit
+ * does not shift the lecture's plan.
+ */
 function planMinutes(lecture: SavedLecture, item: SceneItem, { before, after }: StopChange): number {
   const { list } = toLecture(lecture);
   const index = list.indexOf(item);

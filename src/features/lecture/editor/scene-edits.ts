@@ -148,7 +148,10 @@ function listSenderStops(state: AppState): readonly StopJson[] {
   return shared.filter(({ reveal }) => reveal === undefined);
 }
 
-/** The run has the lines of a script as stops too, between the stored ones that are edited. */
+/**
+ * Converts an index among the stored stops, which are edited, to one among the run's. Those also include the lines of a
+ * script.
+ */
 export function toRunStopIndex(state: AppState, storedIndex: number): number {
   const stop = getStops(state.scenario)[storedIndex];
   return stop === undefined ? -1 : getRunStops(state).indexOf(stop);
@@ -193,7 +196,7 @@ export function highlightSelection(stop: StopJson, index: number): void {
   changeStop(index, Object.keys(focus).length === 0 ? omit(stop, 'focus') : { ...stop, focus });
 }
 
-/** A script has its title in its text too, where it outlasts the next edit. */
+/** Sets the scene's title. A script gets it in its text too, where it outlasts the next edit. */
 export function writeSceneTitle(title: string): void {
   returnToScene();
   const { script } = appStore.getState().scenario;
@@ -230,7 +233,10 @@ function keepsEveryField(before: unknown, after: unknown): boolean {
   return Object.entries(before).every(([key, value]) => keepsEveryField(value, Reflect.get(Object(after), key)));
 }
 
-/** Adding or moving a stop, or deleting any part of one, begins an undo step, which the typing in its fields continues. */
+/**
+ * Replaces the scenario by its edited version. Adding or moving a stop, or deleting any part of one, begins an undo
+ * step, which the typing in its fields continues.
+ */
 function applySceneEdit(state: AppState, scenario: Scenario): void {
   const [before, after] = [getStops(state.scenario), getStops(scenario)];
   const amends =

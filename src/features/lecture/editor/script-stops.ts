@@ -53,7 +53,7 @@ export function withNarration(
     .join('\n');
 }
 
-/** A script's title is the comment that it begins with. */
+/** Writes a title into a script, as the comment that it begins with. */
 export function withScriptTitle(text: string, title: string, firstStepLine: number): string {
   const { firstComment } = splitLines(text);
   const hasTitle = firstComment !== null && firstComment.line < firstStepLine;

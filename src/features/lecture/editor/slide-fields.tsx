@@ -10,7 +10,7 @@ import { useRequestedFocus } from './text-field.tsx';
 /** The room that a presentation gives a slide on a 4:3 projector, before scaling. A wider screen has more. */
 const PREVIEW_SIZE = { width: 533, height: 360 };
 
-/** Several lines with indentation, and without the marks of Markdown's own lists and fences. */
+/** Whether a text has several lines with indentation, and none of the marks of Markdown's own lists and fences. */
 function isPseudocode(text: string): boolean {
   return /\S.*\n(?:.*\n)*?(?: {2}|\t)\s*\S/.test(text) && !/^\s*(?:[-*+] |```|~~~)/m.test(text);
 }

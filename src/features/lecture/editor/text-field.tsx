@@ -11,7 +11,10 @@ interface FieldProps extends Pick<ComponentProps<'textarea'>, 'ref' | 'autoFocus
   readonly look?: 'inline' | 'main' | 'above';
 }
 
-/** Enter goes on to the next text, and Shift Enter breaks the line. During IME composition, Enter confirms the input. */
+/**
+ * Makes Enter go on to the next text, while Shift Enter breaks the line. During IME composition, Enter confirms the
+ * input.
+ */
 function focusNextOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
   if (event.key !== 'Enter' || event.shiftKey) return;
   event.preventDefault();

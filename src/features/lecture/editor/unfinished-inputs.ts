@@ -16,7 +16,7 @@ export interface CheckedField {
   readonly value: string;
 }
 
-/** A stop's index changes when others are added, so its moment identifies it. */
+/** Returns the key of a stop's field. A stop's index changes when others are added, so its moment identifies it. */
 function toKey({ at, afterStep, when }: StopJson, name: string): string {
   return JSON.stringify([at, afterStep, when, name]);
 }
@@ -39,7 +39,9 @@ export function getWrongAnswerField(stop: StopJson, index: number): CheckedField
   return toField(stop, `reply ${index}`, [stop.tap?.replies?.[index]?.to ?? []].flat().join(', '));
 }
 
-/** Input that was typed over another value is outdated, as after an undo. */
+/**
+ * Returns what the user has typed into a field. Input that was typed over another value is outdated, as after an undo.
+ */
 function findInput({ sceneEditor }: AppState, { key, value }: CheckedField) {
   const input = sceneEditor?.inputs?.[key];
   return input?.value === value ? input : undefined;
@@ -58,7 +60,10 @@ export function useFieldText(field: CheckedField): string {
   return useAppState((state) => findInput(state, field)?.text) ?? field.value;
 }
 
-/** `accepted` is the value that the stop gets for this text, or null if the text is invalid. */
+/**
+ * Stores what the user has typed into a field. `accepted` is the value that the stop gets for this text, or null if the
+ * text is invalid.
+ */
 export function setFieldText({ key, value }: CheckedField, text: string, accepted: string | null): void {
   const input = { text, value: accepted ?? value, isValid: accepted !== null };
   updateSceneEditor({ inputs: { ...appStore.getState().sceneEditor?.inputs, [key]: input } });

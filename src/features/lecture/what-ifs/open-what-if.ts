@@ -20,7 +20,10 @@ export function getOpenWhatIf(state: AppState): OpenWhatIf | null {
   return source.kind === 'classWhatIf' && hasOnlyOwnActions(scenario, currentTimeline(state)) ? source : null;
 }
 
-/** Its sentence is true only at its last step. */
+/**
+ * Returns the headline of an open what-if from class. Its outcome is told only at its last step, since it is true only
+ * there.
+ */
 export const getWhatIfHeadline: NonNullable<Feature['headline']> = (state, { kind }) => {
   const whatIf = getOpenWhatIf(state);
   if (whatIf === null) return null;

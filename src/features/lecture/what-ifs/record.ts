@@ -44,7 +44,7 @@ import { reviewWhatIfs } from './review.ts';
 /** Stores the what-ifs of a presentation beside its lecture, without a word in front of the class. */
 
 interface Recorder {
-  /** One what-if is recorded after the other, so that a later state of it always wins. */
+  /** The queue that records one what-if after the other, so that a later state of it always wins. */
   queue: Promise<void>;
   /** The run that was recorded last, and how far. */
   latest?: { readonly spec: object; readonly endStep: number };
@@ -136,7 +136,10 @@ function describe(end: AppState, original: Branch): Pick<ClassWhatIf, 'title' | 
   return { title: title.slice(0, MAX_TITLE_LENGTH), outcome: outcome.slice(0, MAX_OUTCOME_LENGTH) };
 }
 
-/** Other settings replay the run from its start, but the class has seen them from the moment of the stop. */
+/**
+ * Returns the step at which a recorded what-if begins. Other settings replay the run from its start, but the class has
+ * seen them from the moment of the stop.
+ */
 function findStartStep(state: AppState, original: Branch): number {
   if (listLineage(state).some(({ isDetour }) => isDetour)) return 0;
   return findForkStep(state, original) || currentTimeline(state).index.stepAt(original.cursor.atUs);
@@ -151,7 +154,10 @@ function findLeftStop(state: AppState, original: Branch): number {
   return toSceneStopIndex(scene, stopIndex ?? -1) + 1;
 }
 
-/** The lecture may have been edited since its link was made. */
+/**
+ * Finds the lecture's entry for a presented item. The index alone cannot tell, since the lecture may have been edited
+ * since its link was made.
+ */
 function findEntry({ entries }: SavedLecture, { item, index }: PlaylistPosition): LectureEntry | undefined {
   const getName = (each: PlaylistItem): string => each.slide?.title ?? getItemName(each);
   const isPresented = (entry: LectureEntry | undefined): boolean =>

@@ -12,7 +12,10 @@ import { pageState } from '#scheduler/page-lifetime.ts';
 const recorder = lazyModule(() => import('./record.ts'));
 const presentation = pageState(() => ({ hasWhatIfs: false }));
 
-/** The speaker's window follows the audience's, and records for both. */
+/**
+ * Whether this window presents a what-if that it should record. The speaker's window follows the projector's, and
+ * records for both.
+ */
 function showsClassWhatIf(state: AppState): boolean {
   if (!isPresentationMode(state) || state.linkOptions.list === undefined || isProjectorWindow(state)) return false;
   return getCurrentRun(state).kind === 'whatIf';

@@ -146,7 +146,10 @@ class GoalTracker {
     );
   }
 
-  /** The condition language knows nothing of tasks, so the attempt's counts are substituted into the source. */
+  /**
+   * Compiles the task's dead ends for a step. The condition language knows nothing of tasks, so the attempt's counts
+   * are substituted into the source.
+   */
   private compileDeadEnds(step: number): readonly Query[] {
     const { timeline, task } = this;
     const { deadEnds = [] } = task;

@@ -172,7 +172,7 @@ export function readTaskLink(place: Place, context: LinkContext): Place {
   return createTaskPlace(task, read.value, step > 0 || offsetUs > 0 ? { step, offsetUs } : null, context);
 }
 
-/** Without a goal, a task with moves plays them. */
+/** Creates the place for a link to a task. If the link names no moment, a task with moves plays them. */
 function createTaskPlace(task: PractiseTask, start: Scenario, goal: LinkGoal | null, context: LinkContext): Place {
   const { page, afterOpen } = context;
   const place = createToolPlace(page, 'exercise', createTaskRun(task, start, page));

@@ -28,7 +28,7 @@ import {
 import { labRulesFoundByUser } from '../state/found-rules.ts';
 import { getPractiseTexts } from '../texts/index.ts';
 
-/** Sorted alphabetically, because the lab's own order would give away the first answer. */
+/** The rules to choose from, sorted alphabetically, because the lab's own order would give away the first answer. */
 const CHOICES = LAB_BROKEN_RULES.toSorted();
 
 /** The card of a lab exercise, in which one Raft rule is broken and the user finds out which. */

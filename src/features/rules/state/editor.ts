@@ -134,7 +134,7 @@ export function discardEditor(): void {
   setOpenRule(undefined);
 }
 
-/** In a lecture, typing ends the last trial, so that the presentation shows the rule again. */
+/** Sets the rule's text. In a lecture, typing ends the last trial, so that the presentation shows the rule again. */
 export function setSource(source: string): void {
   const editor = getEditor();
   if (editor !== undefined) saveTypedRule(editor, source);
@@ -151,7 +151,7 @@ export function withTitle(scenario: Scenario): Scenario {
   return { ...scenario, title: getRuleTexts('en').rules.title };
 }
 
-/** An exercise has a cluster that uses the rule, so that the page's link is one to the user's answer. */
+/** Opens a cluster that uses an exercise's rule, so that the page's link is one to the user's answer. */
 function openPlainCluster(name: CustomRuleName, source: string): void {
   const scenario = withTitle({ raftlight: 1, servers: 3, rules: { [name]: source } });
   const origin: ScenarioOrigin = { kind: 'rule', exercise: name, asksForRule: true };
@@ -212,7 +212,7 @@ export function stopTrial(): void {
   if (getEditor()?.trial?.progress === 'running') endSearch('stopped');
 }
 
-/** A counterexample is written as a script, in time slices, before its verdict is shown. */
+/** Stops the search. A counterexample is then written as a script, in time slices, before its verdict is shown. */
 function endSearch(progress: 'stopped' | 'done'): void {
   background().job?.stop();
   const { verdict, source } = getEditor()?.trial ?? {};

@@ -167,7 +167,9 @@ function Instructions({ editor: { name, source, isExercise } }: { readonly edito
   );
 }
 
-/** In the course, the way on replaces the exercise's number. */
+/**
+ * Shows the rule's question and the exercise's number. In the course, a button to the next step replaces the number.
+ */
 function EditorHeader({ editor, fieldId }: { readonly editor: RuleEditorState; readonly fieldId: string }) {
   const { rules } = useFeatureTexts(getRuleTexts);
   const { name, isExercise, trial } = editor;
@@ -226,7 +228,10 @@ function ExercisePicker({ current }: { readonly current: CustomRuleName }) {
   );
 }
 
-/** In a counterexample the mark reads as blame, so it is only for a clause that decides wrongly on its own. */
+/**
+ * Returns the clause to mark in the rule's text, or null. In a counterexample the mark reads as blame, so it is only
+ * for a clause that decides wrongly on its own.
+ */
 function findClauseToMark({ name, source }: RuleEditorState, rule: ParsedRule, { step, inputs }: AskedRule) {
   const isOneClauseWrong = !isClauseMissing(name, source, inputs) && rule.listDecidingTests(inputs).length === 1;
   return step !== null || isOneClauseWrong ? rule.findDecidingClause(inputs) : null;

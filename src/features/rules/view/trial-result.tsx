@@ -95,7 +95,10 @@ function Progress({ trial: { verdict, events, seed, progress } }: Pick<Props, 't
   );
 }
 
-/** The story's smallest text has 12 px. In a presentation it must have 3 % of the height. */
+/**
+ * The height at which a presented story is laid out before it is zoomed. Its smallest text has 12 px, and must have 3 %
+ * of the height.
+ */
 const PROJECTOR_LAYOUT_HEIGHT = 400;
 /** On an upright screen, the width limits the zoom instead. */
 const MIN_LAYOUT_WIDTH = 390;
@@ -132,7 +135,7 @@ function Stories({ trial }: Pick<Props, 'trial'>) {
   );
 }
 
-/** In a lecture, the class predicts the verdict before it is shown. */
+/** Asks the class in a lecture to predict the verdict before it is shown. */
 function Prediction({ trial }: Pick<Props, 'trial'>) {
   const { rules } = useFeatureTexts(getRuleTexts);
   const isSettled = getSettledVerdict(trial) !== null;
@@ -177,7 +180,7 @@ function playInView(): void {
   scrollIntoSight(document.querySelector('.rule-pane.side-pane ~ .live'), 'start');
 }
 
-/** Only a rule that is the same as Raft's is a solution. */
+/** The buttons that lead on from a verdict. Only a rule that is the same as Raft's is a solution. */
 function NextSteps({ editor, verdict }: Pick<Props, 'editor'> & { readonly verdict: RuleVerdict }) {
   const { rules, story } = useFeatureTexts(getRuleTexts);
   const isLecture = useAppState(isPresentationMode);

@@ -156,7 +156,10 @@ export class Experiment {
     return needed;
   }
 
-  /** Some factors do lasting harm to the state, so that only a run that never had them shows their effect. */
+  /**
+   * Replays the run from its start without one factor at a time. Some factors do lasting harm to the state, so that
+   * only a run that never had them shows their effect.
+   */
   private *rewriteHistory(): Job {
     const { pastActions, undoings, isAboutOneEvent } = this.setup;
     const found = [...this.sets.flatMap(({ members }) => members), ...this.largeSet];
@@ -174,7 +177,10 @@ export class Experiment {
     }
   }
 
-  /** Another history may elect another leader, whom a known cause does not hit. That is luck, and no second cause. */
+  /**
+   * Whether a rewrite also helps with other seeds. Another history may elect another leader, whom a known cause does
+   * not hit. That is luck, and no second cause.
+   */
   private *helpsWithOtherHistories(rewrite: SpecRewrite): Job<boolean> {
     for (let seed = 1; seed < SEEDS; seed++) {
       const control = yield* this.replay((spec) => spec, seed);

@@ -47,7 +47,7 @@ import { answerWhyNotQuestion } from './why-not.ts';
 
 /** How far the run is simulated when nobody intervenes. */
 const FORECAST_HORIZON = { electionTimeouts: 60, leastUs: 60 * US_PER_SECOND };
-/** A longer wait is an outage, even where the election timeout is longer still. */
+/** The longest wait that is no outage, even where the election timeout is longer still. */
 const MAX_ORDINARY_WAIT_US = 10 * DEFAULT_UNIT_US;
 
 /**
@@ -137,7 +137,10 @@ export class WhyNotForecast {
     this.work = this.compute();
   }
 
-  /** Trials of an outage measure new commands, and say nothing about the command, entry or candidate in question. */
+  /**
+   * Whether the trials measure new commands, as those of an outage do. They then say nothing about the command, entry
+   * or candidate in question.
+   */
   get isAboutLaterCommands(): boolean {
     const { question, outage, experiment } = this;
     const measuresService = outage !== null || ('index' in question && experiment?.from === 'onset');
@@ -197,7 +200,10 @@ export class WhyNotForecast {
     return dueAtUs > this.atUs && dueAtUs < first.untilUs;
   }
 
-  /** No repair commits an entry that the leader lacks, so its future depends on who leads next. */
+  /**
+   * Finds what can become of an entry that the leader lacks. No repair commits it, so its future depends on who leads
+   * next.
+   */
   private *findFate(): Job {
     const { question, waiting } = this;
     const { spec, world } = this.now;
@@ -335,7 +341,10 @@ export class WhyNotForecast {
     return experiment;
   }
 
-  /** A remedy can end the outage by electing a server that overwrites the very entry that was asked about. */
+  /**
+   * Checks whether each remedy also brings about the event in question. One can end the outage by electing a server
+   * that overwrites the very entry that was asked about.
+   */
   private *tryForGoal({ helping }: Experiment, steady: TrialStartState): Job {
     const { now, question, reachesGoal, atUs } = this;
     if (!isEntryOrClientQuestion(question) || this.horizonUs === null) return;
@@ -373,13 +382,18 @@ function hasRequestEnded({ spec, world }: TrialStartState, question: WhyNotQuest
   return client !== null && findFinishedOperation(client, question.request) !== null;
 }
 
-/** A trial's unit of time is the election timeout, unless that is very short, or is itself what takes too long. */
+/**
+ * Returns a trial's unit of time: the election timeout, unless that is very short, or is itself what takes too long.
+ */
 function chooseUnitUs({ electionTimeout }: ClusterSpec, waitUs: number): number {
   const shortenedUs = waitUs > MAX_ORDINARY_WAIT_US ? Math.ceil(waitUs / WATCHED_UNITS) : Infinity;
   return clamp(shortenedUs, DEFAULT_UNIT_US, electionTimeout.highUs);
 }
 
-/** Under a leader that works, each client repeats the commands that it does not get through, unless it does so anyway. */
+/**
+ * Adds the clients' failing commands to a trial's start. Under a leader that works, each client repeats the commands
+ * that it does not get through, unless it does so anyway.
+ */
 function withFailingCommands(
   { spec, world }: TrialStartState,
   steady: TrialStartState,
@@ -395,7 +409,10 @@ function withFailingCommands(
   return withActions(steady, [...steady.spec.actions, ...repeated]);
 }
 
-/** Probes make the logs differ, and that can end a rivalry which would go on in an idle cluster. */
+/**
+ * Measures the service without any intervention, and again without probes if that shows no outage. Probes make the logs
+ * differ, and that can end a rivalry which would go on in an idle cluster.
+ */
 function* measureBaseline(steady: TrialStartState, unitUs: number): Job<{ service: ServiceReport; mayProbe: boolean }> {
   const probed = yield* measureService(steady, unitUs);
   if (probed.outageSeverity >= MIN_OUTAGE_SEVERITY) return { service: probed, mayProbe: true };
@@ -465,8 +482,8 @@ function describeDeparture(
 }
 
 /**
- * In a manually stepped run no heartbeats are sent automatically, so the current state alone decides whether a leader
- * works.
+ * Finds a working leader in a manually stepped run. No heartbeats are sent automatically there, so the current state
+ * alone decides.
  */
 function findLeaderInManualRun({ spec, world }: TrialStartState): PredictedOutcome | null {
   if (!spec.holdMessages && !spec.freezeTimers) return null;

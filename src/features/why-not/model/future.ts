@@ -91,8 +91,9 @@ function createElectionTest(question: Exclude<WhyNotQuestion, EntryOrClientQuest
 }
 
 /**
- * Another entry at the same index does not count. A snapshot does not show which entry it covers, so the test records
- * the term of the entry that is committed at that index.
+ * Returns a test for the event that a question about an entry asks for. Another entry at the same index does not count.
+ * A snapshot does not show which entry it covers, so the test records the term of the entry that is committed at that
+ * index.
  */
 function createEntryTest(question: Exclude<EntryOrClientQuestion, { kind: 'answer' }>, start: World): ReachTest {
   const { index } = question;

@@ -101,7 +101,10 @@ export class Planner {
     return null;
   }
 
-  /** Only the long wait is worth repeating, and an action needs time, or a delivery, to take effect. */
+  /**
+   * Returns the moves that can extend a plan. Only the long wait is worth repeating, and an action needs time, or a
+   * delivery, to take effect.
+   */
   private listMoves(node: Node): Move[] {
     const last = node.moves.at(-1);
     const waits = node.spec.freezeTimers && node.spec.holdMessages ? [] : listWaits(node);
@@ -116,7 +119,10 @@ export class Planner {
     return [...actions, ...(isLong ? waits.slice(-1) : [])];
   }
 
-  /** False once no server has the entry in question, or the request in question has ended. */
+  /**
+   * Whether the goal can still be reached. False once no server has the entry in question, or the request in question
+   * has ended.
+   */
   private isOpen(world: World): boolean {
     const { question } = this;
     if ('index' in question) return listRaftStates(world).some(({ log }) => hasEntry(log, question));

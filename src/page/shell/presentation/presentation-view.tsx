@@ -154,7 +154,10 @@ export function PresentationPicture() {
   );
 }
 
-/** All slides are at step 0, each in a run of its own. */
+/**
+ * Whether the picture has changed, which clears the pen strokes. The step alone cannot tell, since all slides are at
+ * step 0, each in a run of its own.
+ */
 function isOtherPicture(state: AppState, before: AppState): boolean {
   return (
     state.cursor.step !== before.cursor.step ||

@@ -14,7 +14,7 @@ const TEXT_SIZE = { max: 26, legible: 15, min: 10 };
 
 interface SlideViewProps {
   readonly slide: Slide;
-  /** Stands beside the title. */
+  /** Content to show beside the title. */
   readonly aside?: ReactNode;
   /** Is told whether the slide fits at a legible size. */
   readonly onFit?: (fits: boolean) => void;

@@ -4,7 +4,10 @@ import { loadWithRetry } from '../resource-loading.ts';
 
 export const queryParser = lazyModule(() => import('./parse-queries.ts'));
 
-/** A line breakpoint needs the listing, for which a place without breakpoints should not wait. */
+/**
+ * Loads the parser together with the line breakpoints. Those need the listing, for which a place without breakpoints
+ * should not wait.
+ */
 export async function loadQueryParser() {
   const load = () => Promise.all([queryParser.load(), lineBreakpointsPort.load()]);
   const [parser] = await loadWithRetry('rest', load);

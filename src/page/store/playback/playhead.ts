@@ -434,7 +434,7 @@ export class Playhead {
   }
 }
 
-/** In a task with a broken rule the violation is the aim, so playback does not pause at it. */
+/** Whether playback goes on past a violation. It does in a task with a broken rule, where the violation is the aim. */
 function expectsViolations(state: AppState): boolean {
   return getCurrentRun(state).kind === 'task' && state.scenario.broken !== undefined;
 }

@@ -19,7 +19,7 @@ export function findVisibleStep(state: AppState, step: number, direction: 1 | -1
   return showsEveryEvent(state) ? step : skipScaffolding(currentTimeline(state), step, direction);
 }
 
-/** Following applies only while its control is in sight. */
+/** Whether stepping keeps to the followed servers. It does only while the control for that is in sight. */
 export function isFollowing(state: AppState): boolean {
   return state.followedServers.length > 0 && isDebuggerShown(state) && !isPresentationMode(state);
 }

@@ -6,7 +6,10 @@ import { withStopsOrNone } from './stop-list.ts';
 
 /** A what-if leaves a scene's texts behind, because they tell of the old run. A scene that is being edited keeps them. */
 
-/** A title is work too, so unlike `isSceneDraft` this holds before the first stop. */
+/**
+ * Whether the user has begun to write a scene. A title is work too, so unlike `isSceneDraft` this holds before the
+ * first stop.
+ */
 export function hasSceneWork(state: AppState): boolean {
   const { source, scenario } = state;
   const isTitled = source.kind === 'custom' && source.isDraft === true && Boolean(scenario.title);
@@ -17,7 +20,10 @@ export function isSceneEdited(state: AppState): boolean {
   return hasSceneWork(state) && !isShownToOthers(state);
 }
 
-/** Every edit of the run, its settings or its code passes through here. `next` is what the edit makes of `state`. */
+/**
+ * Carries the title and stops of the scene that is being edited over to the edited run. Every edit of the run, its
+ * settings or its code passes through here. `next` is what the edit makes of `state`.
+ */
 export function withEditedScene(state: AppState, next: RunDocument): RunDocument {
   if (!isSceneEdited(state)) return next;
 

@@ -27,7 +27,7 @@ export function withHomeworkStops(stops: readonly RunStop[], state: AppState): r
   });
 }
 
-/** A question without a key is for discussion. */
+/** Counts the questions that have an answer key. One without a key is for discussion. */
 export function countGradedQuestions(stops: readonly RunStop[]): number {
   return stops.filter(({ key }) => key !== undefined).length;
 }

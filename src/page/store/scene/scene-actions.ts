@@ -63,7 +63,10 @@ export function followOtherWindow(progress: PresentationProgress): void {
   appStore.setState(progress);
 }
 
-/** Guesses are stored by the index of their stop, so they do not outlast a change of the kept stops. */
+/**
+ * Sets the run's origin, and clears the guesses if that changes the kept stops, because guesses are stored by the index
+ * of their stop.
+ */
 export function changeOrigin(source: ScenarioOrigin): void {
   const hasSameStops = isDeepEqual(getStopSelection(source), getStopSelection(appStore.getState().source));
   appStore.setState(hasSameStops ? { source } : { source, guesses: {}, firstGuesses: {}, dismissedStop: null });

@@ -8,7 +8,7 @@ import { isDebuggerShown } from '../view/pane-choice.ts';
 
 /** The text in the script editor, and the line that the cursor is at. */
 
-/** Opens the editor with this text. A frame has no editor. */
+/** Opens the editor with this text. An embed has no editor. */
 export function showScriptDraft(scriptDraft: string): void {
   if (!isEmbedded(appStore.getState())) appStore.setState({ scriptDraft });
 }

@@ -36,7 +36,7 @@ export function finishOpeningLink(): void {
   if (appStore.getState().isOpeningLink) appStore.setState({ isOpeningLink: false });
 }
 
-/** Applies the options and the language of a link whose run cannot be opened, so that a frame stays a frame. */
+/** Applies the options and the language of a link whose run cannot be opened, so that an embed stays an embed. */
 export function applyLinkSettings(
   settings: Partial<Pick<AppState, 'linkOptions' | 'language' | 'languageOfLink'>>,
 ): void {

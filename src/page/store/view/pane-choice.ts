@@ -5,7 +5,7 @@ export const STRIP_PANES = ['list-breakpoints', 'list-watches'] as const;
 export const LIST_PANES = [...STRIP_PANES, 'list-whatIfs'] as const;
 
 /**
- * What a region of the page can show. `picture` is the diagram that some scenes bring, and `figure` a stop's frames.
+ * What a region of the page can show. `picture` is the diagram that some scenes bring, and `figure` a stop's panels.
  * These names appear in links.
  */
 export type PaneId =
@@ -14,7 +14,7 @@ export type PaneId =
 /** The panes that belong to the picture. All others belong to the debugger. */
 export const PICTURE_PANES: readonly PaneId[] = ['picture', 'logs'];
 
-/** The panes that a link, a frame or a phone can show without the debugger. */
+/** The panes that a link, an embed or a phone can show without the debugger. */
 export const SIDE_PANES: readonly PaneId[] = ['picture', 'logs', 'spaceTime', 'details', 'code'];
 
 /** What the user has opened in addition to the panes of the scene. */

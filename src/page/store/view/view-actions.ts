@@ -18,7 +18,10 @@ export function choosePanes(panes: PaneChoice, contents: PaneContents): void {
   appStore.setState({ panes, firstVisit: false, arePanesCovered: false, ...contents });
 }
 
-/** The reader covers the panes instead of closing them, so that *Debug* returns to those of the link's sender. */
+/**
+ * Sets whether the reader covers the panes. It does so instead of closing them, so that *Debug* returns to those of the
+ * link's sender.
+ */
 export function coverPanes(arePanesCovered: boolean): void {
   appStore.setState({ arePanesCovered });
 }
@@ -119,7 +122,7 @@ export function clearCommandDraft(): void {
   appStore.setState({ commandDraft: null });
 }
 
-/** Only the fields that features add are optional. */
+/** The name of a view field that a feature adds. Only those fields are optional. */
 type FeatureField = { [Name in keyof ViewState]-?: undefined extends ViewState[Name] ? Name : never }[keyof ViewState];
 
 /** Creates the action for a field that a feature has added to the store. */
@@ -135,7 +138,7 @@ export function setEditingCode(isEditingCode: boolean): void {
   if (appStore.getState().isEditingCode !== isEditingCode) appStore.setState({ isEditingCode });
 }
 
-/** Opening the editor folds the action bar again. */
+/** Opens or closes the code editor. Opening it folds the action bar again. */
 export function setCodeEditorOpen(isCodeEditorOpen: boolean): void {
   appStore.setState({ isCodeEditorOpen });
   if (isCodeEditorOpen) appStore.setState({ areActionsUnfolded: false });

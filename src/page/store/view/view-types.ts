@@ -107,7 +107,7 @@ export type OverlayPoint = readonly [x: number, y: number];
 export interface OverlayState {
   /** Blacks out the screen, so that the audience looks at the speaker. */
   readonly blank: boolean;
-  /** Freezes the audience's window and blocks its input, while the speaker's window continues. */
+  /** Freezes the projector window and blocks its input, while the speaker's window continues. */
   readonly frozen: boolean;
   /** Shows the story so far in place of the picture. */
   readonly showsStory: boolean;

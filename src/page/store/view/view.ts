@@ -26,7 +26,7 @@ import type {
  * augmenting this, and a row to fields.ts.
  */
 export interface PlaceView {
-  /** The options of the link that opened the page: mode, theme, playlist, and the panes of a frame. */
+  /** The options of the link that opened the page: mode, theme, playlist, and the panes of an embed. */
   readonly linkOptions: LinkViewOptions;
   /** Whether a presentation has gone past its last stop. */
   readonly isAtClosingScreen: boolean;

@@ -56,7 +56,7 @@ function reportUnsupportedFeatures(removedId?: string): boolean {
   return true;
 }
 
-/** A presentation keeps its way back, and goes on with the removal that was refused. */
+/** Opens a cluster of basic Raft. A presentation keeps its way back, and goes on with the removal that was refused. */
 function openBasicRaft(removedId?: string): void {
   const state = appStore.getState();
   if (!isPresentationMode(state)) {
@@ -108,7 +108,10 @@ function openEditor(programId: string, row: number): void {
   setNotice({ kind: 'info', text: listing.editing.draftIsKept, action });
 }
 
-/** The reading view shows the run's code, so an edit there leaves an unfinished program as it is. */
+/**
+ * Returns the draft that an edit applies to. The reading view shows the run's code, so an edit there leaves an
+ * unfinished program as it is.
+ */
 function getShownDraft(): CodeDraft {
   const draft = findDraft();
   if (draft === null) return createDraft();
@@ -184,7 +187,10 @@ export function openProgram(text: string, programId = identifyProgram(text)): vo
   openEditor(programId, 1);
 }
 
-/** In the exercise, a file becomes the next version of its program. Elsewhere it is a program of its own. */
+/**
+ * Opens a file's text in the editor. In the exercise, it becomes the next version of its program. Elsewhere it is a
+ * program of its own.
+ */
 export function openFileText(text: string): void {
   const draft = findDraft();
   if (draft?.programId !== EXERCISE_PROGRAM_ID) {
@@ -196,7 +202,7 @@ export function openFileText(text: string): void {
   openEditor(draft.programId, 1);
 }
 
-/** For a draft that has no lines for something that the current run uses. */
+/** Reopens the draft in a cluster of basic Raft, for when it has no lines for something that the current run uses. */
 export function moveDraftToBasicRaft(): void {
   const { programId } = getShownDraft();
   openBasicRaft();

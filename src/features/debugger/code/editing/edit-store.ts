@@ -64,7 +64,10 @@ const storedDraft = sessionValue<Partial<CodeDraft>>(getStorageKey('codeDraft'))
 
 export const editStore = createPageStore<EditState>(() => ({ program: null, wantsFocus: false, lastEdit: null }));
 
-/** Older releases stored the text in place of an ID, and `isOpen` here. Version 0.10 had only the text. */
+/**
+ * Reopens the program that this tab had open. Older releases stored the text in place of an ID, and `isOpen` here.
+ * Version 0.10 had only the text.
+ */
 function restoreOpenProgram(): void {
   const { programId, text, running, row = 1, isOpen = text !== undefined } = storedDraft.get() ?? {};
   if (typeof running !== 'string') return;
@@ -164,7 +167,10 @@ export function setLastEdit(lastEdit: LastEdit): void {
   editStore.setState({ lastEdit });
 }
 
-/** An edit would give away a hidden rule or an answer, or get around a task. */
+/**
+ * Whether the code may be edited. It may not if an edit would give away a hidden rule or an answer, or get around a
+ * task.
+ */
 export function allowsEditing(state: AppState): boolean {
   return findConcealment(state) === null && getCurrentRun(state).base !== 'task';
 }

@@ -33,8 +33,8 @@ export interface Rerun {
 }
 
 /**
- * In an exercise, an edit is no what-if, because going back to another branch would bring back older code. It replaces
- * the run of each branch instead. `reruns` has them by branch ID.
+ * Replaces the run of each branch by its entry in `reruns`, by branch ID. In an exercise, an edit is no what-if,
+ * because going back to another branch would bring back older code.
  */
 export function withReruns(snapshot: RunDocument, reruns: ReadonlyMap<number, Rerun>): RunDocument {
   const branches = snapshot.branches.map((branch) => {

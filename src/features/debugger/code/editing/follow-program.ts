@@ -28,7 +28,10 @@ function canRun(text: string, spec: ClusterSpec): boolean {
   return compiled.ok && listGaps({ ...spec, code: compiled.value }).length === 0;
 }
 
-/** Outside the exercise, a run keeps its code while the editor is out of sight. */
+/**
+ * Whether the run takes over the edits of the open program. Outside the exercise, a run keeps its code while the editor
+ * is out of sight.
+ */
 function followsProgram(state: AppState): boolean {
   const isAttached = state.isCodeEditorOpen || getCodeExercise(state)?.isReceived === false;
   return isAttached && state.route === null && !isShownToOthers(state) && allowsEditing(state);
@@ -72,7 +75,7 @@ export function typeIntoDraft(text: string, row: number, before = findDraft()?.t
   scheduleRun(TYPING_PAUSE_MS, true);
 }
 
-/** In the exercise, the page's undo or redo of an edit is an edit too, unless the program has changed since. */
+/** Saves the page's undo or redo of an edit as an edit of the exercise's program, unless that has changed since. */
 function saveUndoneEdit(state: AppState, before: AppState): void {
   if (!areOneEditApart(currentTimeline(state), currentTimeline(before))) return;
 

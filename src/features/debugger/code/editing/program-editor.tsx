@@ -193,7 +193,7 @@ function NextEditButton({ view }: { readonly view: EditorView }) {
   return <Button onClick={showNext}>{showChange}</Button>;
 }
 
-/** The button disappears with the editor, so the reading view takes over its focus. */
+/** Closes the editor and focuses the reading view, because the pressed button disappears with the editor. */
 function switchToReading(): void {
   flushSync(closeCodeEditor);
   document.querySelector<HTMLElement>('.code-view')?.focus({ preventScroll: true });

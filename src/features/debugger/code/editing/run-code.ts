@@ -108,7 +108,7 @@ async function rerunOtherBranches(state: AppState, code: string): Promise<[numbe
   return reruns;
 }
 
-/** An exercise needs a program, even if that is the listing. */
+/** Whether the text is Raft's own listing, and so can run without a program. An exercise needs a program even then. */
 function canRunAsRaft(text: string, state: AppState): boolean {
   return (
     getCodeExercise(state) === undefined && equalsIgnoringBlankLines(text, getRaftText(currentTimeline(state).spec))

@@ -6,7 +6,7 @@ import { currentTimeline } from '#page/store/selectors.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { useDraft } from './edit-store.ts';
 
-/** A link has the code that runs, which is older than a text with an error. */
+/** Warns that a link has the code that runs, which is older than the editor's text while that has an error. */
 export default function ShareWarning() {
   const { editing } = useFeatureTexts(getListingTexts).listing;
   const raft = useAppState((state) => currentTimeline(state).spec.raft);

@@ -7,9 +7,12 @@ import { runActionNow } from '#engine/simulation/actions.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario, ScheduledActionJson } from '#scenario/types.ts';
 
-/** Enough for a program that counts a long election timeout in ticks of 5 ms. */
+/**
+ * The most timers that are fired for one election. It is enough for a program that counts a long election timeout in
+ * ticks of 5 ms.
+ */
 const MAX_TICKS = 200;
-/** Code that floods the network may never get to the timeout. */
+/** The most steps that are simulated on the way to a timeout. Code that floods the network may never get there. */
 const MAX_STEPS = 10_000;
 
 /**
@@ -37,7 +40,10 @@ export function* fitTimeouts(scenario: Scenario): Job<Scenario> {
   return { ...scenario, actions };
 }
 
-/** Only a running timer is fired. If no election comes of it, it is fired once. */
+/**
+ * Fires a server's timers until it starts an election, and returns them in order. Only a running timer is fired. If no
+ * election comes of it, it is fired once.
+ */
 function listTimersUntilElection(run: ClusterRun, server: number): (typeof TIMER_NAMES)[number][] {
   const before = findRaftState(run, server);
   const fired: (typeof TIMER_NAMES)[number][] = [];

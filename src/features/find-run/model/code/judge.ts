@@ -28,7 +28,7 @@ export interface Judgement {
   readonly events: number;
 }
 
-/** It yields the same object until there is news. */
+/** A job that judges code, and yields the judgement so far. It yields the same object until there is news. */
 export type Judging = Job<Judgement, Judgement>;
 
 export function startJudgement(subject: CodeSubject): Judgement {

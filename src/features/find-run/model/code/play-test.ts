@@ -92,7 +92,7 @@ export function* playTest(scenario: Scenario, expectation: Expectation, observat
   return { scenario, checker, failure: monitored.finding, stall, waitedSeconds, costs, settledStep, timesUs, endUs };
 }
 
-/** A stall has no event of its own. It is shown a little after the time at which Raft is done. */
+/** How long after Raft is done a stall is shown, since a stall has no event of its own. */
 const STALL_SHOWN_AFTER_US = 300_000;
 
 /** Returns the code's stall with its cause, or null if there is none or Raft stalls in this test too. */

@@ -33,7 +33,9 @@ const DURATIONS_MS = [2, 40, 200, 400, 700];
 const RELIABLE_LINK = { latencyMs: [1, 10], lossPercent: 0, duplicatePercent: 0 } as const;
 const UNRELIABLE_LINK = { latencyMs: [1, 400], lossPercent: 10, duplicatePercent: 40 } as const;
 
-/** After the repairs, a client keeps sending this write, since a leader may need a new entry to commit the old ones. */
+/**
+ * The key that a client keeps writing after the repairs, since a leader may need a new entry to commit the old ones.
+ */
 const PROBE_KEY = 'done';
 const PROBE_INTERVAL_MS = 250;
 

@@ -13,7 +13,10 @@ import type { Observations } from './observations.ts';
 import type { StepAllowance } from './step-allowance.ts';
 import type { CodeSubject } from './subject.ts';
 
-/** A refused line is no finding: a correct program need not follow a script that was written for our Raft. */
+/**
+ * Plays the stored scripts with the code, and returns the worst finding. A refused line is no finding: a correct
+ * program need not follow a script that was written for our Raft.
+ */
 export function* tryScripts(
   subject: CodeSubject,
   observations: Observations,

@@ -27,7 +27,10 @@ export interface CodeSearchProgress {
 
 type CodeSearch = Job<CodeSearchProgress, () => CodeSearchProgress>;
 
-/** Interpreted code is slower than the engine, so it gets fewer events than a custom rule. */
+/**
+ * The number of events in a full search. Interpreted code is slower than the engine, so it gets fewer than a custom
+ * rule.
+ */
 const FULL_BUDGET = { timedEvents: 66_000, chosenEvents: 134_000 };
 /** What stalls or crashes may also be unsafe, which matters more. */
 const BUDGET_AFTER_FAILURE = { timedEvents: 15_000, chosenEvents: 40_000 };
