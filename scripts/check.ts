@@ -4,7 +4,10 @@ import { once } from 'node:events';
 import { stripVTControlCharacters } from 'node:util';
 import { spawn } from 'cross-spawn'; // on Windows, npm is a batch file, which Node cannot start directly
 
-/** Later stages print thousands of lines, which would push a failure out of a scrollback or a truncated log. */
+/**
+ * How many of a failed stage's last lines are repeated at the end. Later stages print thousands of lines, which would
+ * push a failure out of a scrollback or a truncated log.
+ */
 const REPEATED_LINES = 60;
 
 process.env['TEST_LEVEL'] ??= 'ci';

@@ -42,21 +42,24 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   '@fontsource-variable': ['page'],
 };
 
-/** Only the command line and the features' commands run in Node. */
+/** Whether a file may use Node's modules. Only the command line and the features' commands run in Node. */
 const mayUseNode = (file: string): boolean =>
   /^(src\/package\/cli|(src\/features\/[^/]+|plugins\/[^/]+\/src)\/command)/.test(file);
 
-/** A plugin is a feature outside src. */
+/** Returns the plugin that a file belongs to, if any. A plugin is a feature outside src. */
 const pluginOf = (path: string): string | undefined => /^plugins\/([^/]+)\/src\//.exec(path)?.[1];
 const layerOf = (path: string): string | undefined =>
   pluginOf(path) ? 'features' : LAYERS.find((layer) => path.startsWith(`src/${layer}/`));
 const rankOf = (path: string): number => LAYERS.indexOf(layerOf(path) ?? '');
-/** Empty for a file at the top of its layer. */
+/** Returns a file's folder within its layer. Empty for a file at the top of its layer. */
 const folderOf = (path: string): string => /^src\/[^/]+\/([^/]+)\//.exec(path)?.[1] ?? '';
 
 const isModel = (path: string): boolean => /^src\/languages\/[^/]+\/model\//.test(path);
 
-/** Only these files of the core and the languages may touch the store, so no other reaches it, even indirectly. */
+/**
+ * Whether a file belongs to the page. Of the core and the languages, only these may touch the store, so no other
+ * reaches it, even indirectly.
+ */
 const isOfPage = (path: string): boolean => /^src\/(page\/|languages\/([^/]+\/page\/|page-ports\.ts))/.test(path);
 
 /** Returns why a file of a language may not import this file, or undefined if it may. */

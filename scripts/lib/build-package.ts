@@ -94,7 +94,7 @@ for (const name of ['index', 'run', 'element']) {
 }
 compiler.close();
 
-/** TypeScript names files with forward slashes on every system. */
+/** Resolves a path in the form in which TypeScript names files, with forward slashes on every system. */
 function resolveForCompiler(path: string): string {
   return normalizePath(resolve(path));
 }

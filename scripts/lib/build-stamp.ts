@@ -24,7 +24,10 @@ export const PAGE_INPUTS = [
   'node_modules/.package-lock.json',
 ];
 
-/** Uses the change time, because copying or unpacking a file can set its modification time back. */
+/**
+ * Lists each file with its size and change time. The modification time would not do, because copying or unpacking a
+ * file can set it back.
+ */
 function describeFiles(path: string): string[] {
   const stat = statSync(path, { throwIfNoEntry: false });
   if (stat === undefined) return [];

@@ -65,7 +65,10 @@ function findHeadless(): InstalledBrowser | null {
   return !process.env['CHROMIUM_PATH'] && existsSync(headlessShell) ? { executablePath: headlessShell } : null;
 }
 
-/** Playwright drives its own patched Firefox, or a stock one over WebDriver BiDi: an experimental channel. */
+/**
+ * Finds Playwright's own patched Firefox, or else a stock one, which it drives over WebDriver BiDi: an experimental
+ * channel.
+ */
 function findFirefox(): InstalledBrowser | null {
   const own = firstExisting([playwrightBrowserPath(firefox)]);
   if (own) return { executablePath: own };

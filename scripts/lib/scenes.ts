@@ -261,7 +261,7 @@ function collectStrings(json: unknown): string[] {
   return typeof json === 'object' && json !== null ? Object.values(json).flatMap(collectStrings) : [];
 }
 
-/** The paths become import specifiers, so they have forward slashes on every system. */
+/** Lists a folder's JSON files. The paths become import specifiers, so they have forward slashes on every system. */
 function jsonFiles(folder: string): string[] {
   return readdirSync(folder)
     .filter((name) => name.endsWith('.json'))

@@ -15,7 +15,7 @@ const WAITING_PAGE = `<!doctype html>
 <p style="font: 1.2rem system-ui; margin: 2rem">This page is still being built. It will open here when it is ready.</p>
 </html>`;
 
-/** The single file is HTML too, but it is downloaded. */
+/** Whether a request opens a page. The single file is HTML too, but it is downloaded. */
 function isPageVisit({ url = '', headers }: IncomingMessage): boolean {
   return headers.accept?.includes('text/html') === true && !url.startsWith('/raftlight.html');
 }

@@ -41,7 +41,10 @@ const press =
   (page) =>
     page.keyboard.press(key);
 
-/** Playwright's locators would add to the page's work, so this finds the button once. */
+/**
+ * Returns an action that clicks *Send*. It finds the button once, since Playwright's locators would add to the page's
+ * work.
+ */
 async function findSendButton(page: Page): Promise<Act> {
   const box = await page.getByRole('button', { name: /^Send/ }).first().boundingBox();
   const { x, y, height } = box ?? assert.fail('Send is not visible');
@@ -58,7 +61,7 @@ const INPUTS: Readonly<Record<string, Input>> = {
 };
 
 const INPUTS_PER_BUILD = 40;
-/** Event Timing reports nothing shorter. */
+/** The shortest duration that Event Timing reports. */
 const MIN_DURATION_MS = 16;
 
 /** Runs in the page. Also notes whether the page has changed by the frame that follows an input. */
@@ -150,7 +153,10 @@ export function summarize(inputs: readonly InputTiming[]): { readonly medianMs: 
   return { medianMs, text: `median ${medianMs}, worst ${Math.max(...durations)} ms${remark}${describePane(inputs)}` };
 }
 
-/** The builds take turns at each input, so that a change in the machine's load affects them alike. */
+/**
+ * Times the inputs of one visit in each build. The builds take turns at each input, so that a change in the machine's
+ * load affects them alike.
+ */
 async function timeVisit(
   browser: Browser,
   urls: readonly string[],
@@ -174,7 +180,10 @@ async function timeVisit(
   return visits.map(({ inputs }) => inputs);
 }
 
-/** `urls` has this build, and perhaps a baseline. `names` selects among the inputs, if it names any. */
+/**
+ * Times each kind of input. `urls` has this build, and perhaps a baseline. `names` selects among the inputs, if it
+ * names any.
+ */
 export async function timeInputs(browser: Browser, urls: readonly string[], names: readonly string[]): Promise<void> {
   const all = Object.entries(INPUTS);
   const selected = all.filter(([name]) => names.includes(name));

@@ -220,7 +220,9 @@ async function dragPressed({ durationMs, isStory }: { durationMs: number; isStor
   return { updates, seconds: (performance.now() - start) / 1000 };
 }
 
-/** Each keystroke changes a command, so that the whole script is played and drawn again. */
+/**
+ * Measures typing in a script. Each keystroke changes a command, so that the whole script is played and drawn again.
+ */
 async function benchScript(browser: Browser): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   const rounds = ['A', 'B', 'C', 'D', 'E', 'A'].map(

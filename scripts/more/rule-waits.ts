@@ -4,7 +4,7 @@ import { messages } from '#features/rules/texts/en/index.ts';
 import { STUDENT_RULES } from '../../test/features/find-run/model/student-rules.ts';
 import { startChromium } from '../lib/chromium.ts';
 
-/** The median does not depend on how long the slow ones take. */
+/** How long to wait for one counterexample. The median does not depend on how long the slow ones take. */
 const MAX_WAIT_MS = 3000;
 
 /** Runs in the page. */

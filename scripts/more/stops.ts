@@ -20,7 +20,7 @@ import { Timeline } from '#timeline/timeline.ts';
 import { startChromium } from '../lib/chromium.ts';
 import { type CaptionedPicture, savePictureSheet } from '../lib/picture-sheet.ts';
 
-/** More would be too small to read. */
+/** The number of pictures on one sheet. More would be too small to read. */
 const PICTURES_PER_SHEET = 6;
 
 const { values: options, positionals: names } = parseArgs({

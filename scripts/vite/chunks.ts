@@ -22,7 +22,10 @@ export const STORY_ENTRIES: readonly string[] = [
   'page/store/playback/pacer.ts',
 ];
 
-/** Following the index of these libraries would put every part that any view uses into the first chunk. */
+/**
+ * Matches the libraries whose imports are not followed. Their index would put every part that any view uses into the
+ * first chunk.
+ */
 const LIBRARY_WITH_INDEX = /\/node_modules\/(d3|framer-motion)\//;
 /** The one part of them that the figures use. */
 const FIGURE_LIBRARY = /\/node_modules\/d3-polygon\//;
@@ -33,7 +36,7 @@ export function isRemoved(file: string): boolean {
   return owner !== undefined && !existsSync(owner);
 }
 
-/** Vite's module IDs have forward slashes on every system. */
+/** Converts a path to a module ID of Vite, which has forward slashes on every system. */
 function toModuleId(path: string): string {
   return path.replaceAll('\\', '/');
 }

@@ -10,7 +10,7 @@ const PICTURE = {
 };
 /**
  * The scene that oEmbed consumers embed, since an oEmbed request never includes the URL hash. WordPress appends
- * `#?secret=` and more to the frame's URL, which must not be parsed as part of the link.
+ * `#?secret=` and more to the iframe's URL, which must not be parsed as part of the link.
  */
 const SCENE = '#/scene/first-election?m=embed&from=oembed';
 const SIZE = { width: 800, height: 480 };
@@ -73,7 +73,7 @@ function addressTags(base: string): HtmlTagDescriptor[] {
 }
 
 /**
- * Builds the oEmbed response (https://oembed.com). WordPress keeps only the frame's URL, title, width, height and
+ * Builds the oEmbed response (https://oembed.com). WordPress keeps only the iframe's URL, title, width, height and
  * `frameborder`.
  */
 export function buildOembedResponse(base: string) {

@@ -30,9 +30,9 @@ const PARTS: { readonly [part: string]: readonly string[] } = {
   ...Object.fromEntries(TRANSLATIONS),
 };
 
-/** The page requests these itself. */
+/** Matches the scripts that the page requests itself. */
 const SHARED_SCRIPT = /^assets\/(engine|picture)-.{8}\.js$/;
-/** preload.js requests these, after a link's preview. */
+/** Matches the scripts that preload.js requests, after a link's preview. */
 const APP_SCRIPT = /^assets\/(core|index)-.{8}\.js$/;
 const APP_SCRIPT_TAG = /\s*<(?:script type="module"[^>]*><\/script>|link rel="modulepreload"[^>]*\/core-.{8}\.js">)/g;
 const SCENE_FILE = /^assets\/scenes\/(.+)-(.{8})\.js$/;

@@ -39,7 +39,10 @@ function buildInlineScript(root: string): string {
 })();`;
 }
 
-/** `base` is the public address of the app, without which the tags that need absolute URLs are left out. */
+/**
+ * Returns the HTML of a static page. `base` is the public address of the app, without which the tags that need absolute
+ * URLs are left out.
+ */
 export function renderDocument(page: Page, assets: Assets, base: string | null): string {
   const root = page.path.replace(/[^/]+/g, '..');
   const script = buildInlineScript(root);
@@ -81,7 +84,7 @@ export function renderDocument(page: Page, assets: Assets, base: string | null):
   ].join('\n');
 }
 
-/** The format is that of https://www.sitemaps.org/protocol.html. */
+/** Returns a sitemap in the format of https://www.sitemaps.org/protocol.html. */
 export function renderSitemap(base: string, paths: readonly string[]): string {
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',

@@ -34,7 +34,7 @@ export interface Interpreter {
   readonly unpackCode: (packed: unknown) => Result<string, 'newer' | 'foreign'>;
 }
 
-/** Most runs have no edited code, so this loads when a scenario first needs it. */
+/** The interpreter of edited code. Most runs have none, so it loads when a scenario first needs it. */
 export const interpreterPort = createPort<Interpreter>('interpreter');
 
 /** Compiles the scenario's code, which must be valid. Returns an empty object if there is none. */

@@ -29,7 +29,10 @@ export interface BackgroundJobHandle {
 const SLICE_MS = { page: 6, worker: 100 };
 const UPDATE_INTERVAL_MS = 100;
 
-/** A worker's `error` event fires for uncaught exceptions, but not for rejected promises. */
+/**
+ * Rethrows an error outside any promise. A worker's `error` event fires for uncaught exceptions, but not for rejected
+ * promises.
+ */
 function throwUncaught(error: unknown): void {
   setTimeout(() => {
     throw error;

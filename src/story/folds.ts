@@ -34,16 +34,19 @@ interface FoldRule {
 }
 
 const NOTHING = [0, 0] as const;
-/** A fold takes a line itself. */
+/** The fewest rows that are folded, since a fold takes a line itself. */
 const MIN_FOLDED_ROWS = 2;
 /** A summary must replace enough rows to be worth the detail that it hides. */
 const MIN_SUMMARIZED_ROWS = 6;
 /** The first rows of a routine show how it goes. */
 const ROUTINE_EXAMPLE_ROWS = 2;
-/** In a small protocol every row may be the point, so only a long stretch folds. */
+/**
+ * How many routine rows of a small protocol stay unfolded. Every row may be the point there, so only a long stretch
+ * folds.
+ */
 const PROTOCOL_EXAMPLE_ROWS = 12;
 
-/** Earlier rules take precedence. */
+/** The kinds of repetition that are folded. Earlier rules take precedence. */
 const FOLD_RULES: readonly FoldRule[] = [
   { reason: 'routine', matches: isRoutine, select: selectRoutine },
   { reason: 'elections', matches: isFruitlessElection, select: selectRepeatedElections },
@@ -106,7 +109,7 @@ function changesRole(step: StoryStep): boolean {
   return states !== null && states.was.role !== states.is.role;
 }
 
-/** Followers reject a request because their logs differ, and nothing else happens. */
+/** Whether followers reject a request in this row because their logs differ, and nothing else happens. */
 function isRetry({ kind, steps }: StoryRow): boolean {
   const hasEffect = (step: StoryStep): boolean =>
     changesRole(step) ||

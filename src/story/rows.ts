@@ -41,10 +41,15 @@ export interface StoryRow {
   readonly nextRowStep?: number | undefined;
 }
 
-/** No row spans a multiple of this, so a block can be grouped without the one before it. */
+/**
+ * The number of steps in a block. No row spans a multiple of it, so a block can be grouped without the one before it.
+ */
 export const BLOCK_STEPS = 1000;
 const MAX_CACHED_BLOCKS = 8;
-/** Every action makes a timeline, and undo keeps them all. A block takes up to 2 MB. */
+/**
+ * How many timelines keep their cached blocks. Every action makes a timeline, and undo keeps them all. A block takes up
+ * to 2 MB.
+ */
 const MAX_CACHED_TIMELINES = 6;
 /** The row number that precedes every row. */
 const NO_ROW = -1;
@@ -112,7 +117,10 @@ class RowGrouper {
     return this.timeline.index.kind(step) === StepKind.write ? (before?.writes[0]?.startedStep ?? 0) : 0;
   }
 
-  /** A leader sends each follower what it lacks, so the requests of one broadcast may differ. They still share a row. */
+  /**
+   * Returns the exchange whose row an AppendEntries joins. A leader sends each follower what it lacks, so the requests
+   * of one broadcast may differ. They still share a row.
+   */
   private preferBroadcast(step: StoryStep, exchange: Exchange, earliest: number): Exchange {
     const sentStep = step.transit?.envelope.sentStep;
     if (sentStep === undefined || step.transit?.envelope.message.type !== 'AppendEntriesRequest') return exchange;
@@ -124,7 +132,10 @@ class RowGrouper {
     return chosen;
   }
 
-  /** Faults of one type at one instant share a row, such as the two directions of a cut. */
+  /**
+   * Adds a fault, and returns the index of its row. Faults of one type at one instant share a row, such as the two
+   * directions of a cut.
+   */
   private addFault(step: StoryStep): number {
     const last = this.rows.at(-1);
     const previous = last?.kind === 'fault' ? last.steps.at(-1) : undefined;
@@ -182,8 +193,8 @@ function needsNewRow(step: StoryStep, row: StoryRow): boolean {
 }
 
 /**
- * A candidate repeats its requests, so one row could span its whole term. A vote that only the passing of time has made
- * possible must be told at its own time.
+ * Whether only the passing of time has made a vote possible, so that it must be told at its own time. A candidate
+ * repeats its requests, so one row could otherwise span its whole term.
  */
 function isBelatedVote(step: StoryStep, row: StoryRow, timeoutUs: number): boolean {
   if ((row.kind !== 'election' && row.kind !== 'preVote') || getRequestOutcome(step) !== 'accepted') return false;
@@ -193,7 +204,10 @@ function isBelatedVote(step: StoryStep, row: StoryRow, timeoutUs: number): boole
   return wasTurnedAway || step.atUs - getFirstStep(row).atUs > timeoutUs;
 }
 
-/** A row's notes follow its sentence, so a note such as "commitIndex is 0" must not share a row with a later commit. */
+/**
+ * Whether a step would make one of the row's notes untrue. A row's notes follow its sentence, so a note such as
+ * "commitIndex is 0" must not share a row with a later commit.
+ */
 function outdatesNote(step: StoryStep, { steps }: StoryRow): boolean {
   if (!runsEditedCode(step) || !changesServer(step)) return false;
   return steps.some((other) => other.host === step.host && other.differsFromEngine);
@@ -204,18 +218,24 @@ function needsLastRow(step: StoryStep): boolean {
   return isUnusualArrival || isTurningPoint(step) || isCommitRefused(step) || changesLog(step) || splitsVote(step);
 }
 
-/** A split vote makes sense only after all the votes that lead to it. */
+/** Whether a step makes the vote split. That makes sense only after all the votes that lead to it. */
 function splitsVote(step: StoryStep): boolean {
   const states = getServerStates(step);
   return states !== null && changesServer(step) && isSplitVote(step, states.is.currentTerm);
 }
 
-/** A row draws the logs on which its leader decided, so a later copy gets a row of its own. */
+/**
+ * Whether a step changes a log after the row's leader has decided on a commit. A row draws the logs on which that was
+ * decided, so a later copy gets a row of its own.
+ */
 function isCopyAfterDecision(step: StoryStep, { steps }: StoryRow): boolean {
   return changesLog(step) && steps.some((other) => getLeaderCommit(other) !== null || isCommitRefused(other));
 }
 
-/** A row shows one outcome for each host. If a further request goes wrong there, the state before it must show too. */
+/**
+ * Whether a request goes wrong on a host that has handled another one of the row correctly. A row shows one outcome for
+ * each host, and the state before the mistake must show too.
+ */
 function isWrongAfterRight(step: StoryStep, { steps }: StoryRow): boolean {
   const isOwnRequest = (other: StoryStep): boolean => other.host === step.host && getRequestOutcome(other) !== null;
   return (
@@ -234,8 +254,8 @@ const getBlockCaches = memoizeRecent(MAX_CACHED_TIMELINES, (_: object) =>
 );
 
 /**
- * Later blocks do not repeat the differences that the first one has told. Asking all earlier blocks would make a window
- * as costly as the whole run.
+ * Returns the differences from Raft that the first block has told, which later blocks do not repeat. Asking all earlier
+ * blocks would make a window as costly as the whole run.
  */
 const getEarlyDifferences = weakMemoize(
   (timeline: Timeline): ReadonlySet<string> => groupBlock(timeline, 0, BLOCK_STEPS).reader.toldDifferences,

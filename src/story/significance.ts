@@ -17,7 +17,7 @@ import {
   winsElection,
 } from './story-step.ts';
 
-/** These actions only decide when something happens, which shows as the place of an arrival. */
+/** The actions that only decide when something happens, which shows as the place of an arrival. */
 const SCHEDULING_ACTIONS: ReadonlySet<ClusterAction['do']> = new Set<ClusterAction['do']>([
   ...(['takeMessage', 'takeTimer', 'takeWrite'] as const),
   ...(['hold', 'release', 'delay', 'deliver'] as const),
@@ -52,7 +52,10 @@ export function isTurningPoint(step: StoryStep): boolean {
   return decidesEntries || winsElection(step) || stepsDown(step) || step.violations.length > 0;
 }
 
-/** A transfer is told when it begins and when it ends, however many chunks it has. */
+/**
+ * Whether a step receives the first chunk of a snapshot. A transfer is told when it begins and when it ends, however
+ * many chunks it has.
+ */
 export function beginsSnapshotTransfer(step: StoryStep): boolean {
   const { was, is } = getServerStates(step) ?? {};
   return (
@@ -82,7 +85,10 @@ function involvesClient({ transit, sent, after }: StoryStep): boolean {
   return (transit !== null && isClient(transit.envelope.from)) || sent.some(({ to }) => isClient(to));
 }
 
-/** A cut or a crash already explains the losses that follow it, so only a loss by chance needs a row of its own. */
+/**
+ * Whether what happens to a step's message deserves a row. A cut or a crash already explains the losses that follow it,
+ * so only a loss by chance needs a row of its own.
+ */
 function isSignificantTransit(step: StoryStep): boolean {
   if (step.transit === null || step.transit.isLostToFormerCut === true) return false;
   const { envelope, fate, isByUser = false } = step.transit;

@@ -80,7 +80,10 @@ export class StepReader {
     };
   }
 
-  /** Edited code may differ at every heartbeat, so a difference counts only the first time, and where it does harm. */
+  /**
+   * Compares the last step with what Raft would have done. Edited code may differ at every heartbeat, so a difference
+   * counts only the first time, and where it does harm.
+   */
   private compareWithRaft(run: ClusterRun): { differs: boolean; difference: DifferenceFromRaft | null } {
     const { timeline, twin, toldDifferences } = this;
     if (timeline.spec.code === undefined)
@@ -100,7 +103,10 @@ export class StepReader {
     return { differs, difference };
   }
 
-  /** No invariant checks the matchIndex of edited code, yet a wrong one is where a wrong commit begins. Told once a term. */
+  /**
+   * Finds a matchIndex that edited code has set beyond what the follower has. No invariant checks that, yet it is where
+   * a wrong commit begins. It is told once a term.
+   */
   private findWrongMatch({ record: { before, after, envelope }, hosts }: ClusterRun): StoryStep['wrongMatch'] {
     if (this.timeline.spec.code?.isOwn !== false || envelope?.message.type !== 'AppendEntriesResponse')
       return undefined;
@@ -174,7 +180,7 @@ export class StepReader {
     return former?.length === run.links.length && at(former, link).cut && !at(run.links, link).cut;
   }
 
-  /** The original of a duplicated message is on time. */
+  /** Whether an action of the run holds this message. The original of a duplicated message is on time. */
   private wasHeld(envelope: ClusterEnvelope): boolean {
     this.scriptedHolds ??= this.timeline.spec.actions.flatMap(({ action }) =>
       action.do === 'hold' ? action.message : [],

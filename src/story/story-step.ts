@@ -143,7 +143,10 @@ export function runsEditedCode({ after }: StoryStep): boolean {
   return after?.state.kind === 'server' && after.state.program !== undefined;
 }
 
-/** Edited code may take over a message's term and stay candidate or leader, which is no election. */
+/**
+ * Whether edited code keeps its role on receiving a message. It may take over the message's term and stay candidate or
+ * leader, which is no election.
+ */
 function keepsRoleOnMessage(step: StoryStep): boolean {
   const states = getServerStates(step);
   return runsEditedCode(step) && getReceived(step) !== null && states?.was.role === states?.is.role;

@@ -323,7 +323,10 @@ export interface ExperimentPlotData {
 }
 
 const CDF_STEPS = 200;
-/** The slowest runs are left out, because they would squeeze the rest against the edge. */
+/**
+ * The highest quantile that is plotted. The slowest runs are left out, because they would squeeze the rest against the
+ * edge.
+ */
 const MAX_PLOTTED_QUANTILE = 0.995;
 
 export function buildExperimentPlot(measured: ExperimentPlotData, texts: ExperimentTexts): LinePlot {

@@ -38,7 +38,10 @@ export function isCommitSafe({ rules, broken, code }: ClusterSpec): boolean {
   return code === undefined && rules === undefined && broken.every((name) => getBrokenRule(name).falls === undefined);
 }
 
-/** Once a safety rule `isViolated` or a disk is lost, Raft's guarantees prove nothing. */
+/**
+ * Finds the possible future leaders, by which entries are judged. Once a safety rule `isViolated` or a disk is lost,
+ * Raft's guarantees prove nothing.
+ */
 export function* surveyLogs(moment: LogMoment, isViolated = false, finder = new FutureLeaderFinder()): Job<LogSurvey> {
   const { spec, world } = moment;
   const view = new ClusterView(spec, world);
@@ -66,12 +69,15 @@ export function judgeEntry(survey: LogSurvey, entry: EntryId): EntryVerdict {
   return followsRaft && !isOnlyAssumed ? judgeByFutureLeaders(survey, entry, log) : 'unknown';
 }
 
-/** Edited code may erase an entry without saving its log, and then a restart brings it back. */
+/**
+ * Whether a disk still has an entry. Edited code may erase one without saving its log, and then a restart brings it
+ * back.
+ */
 function isLeftOnDisk({ spec, world }: LogMoment, { index, term }: EntryId): boolean {
   return !hasKnownHandlers(spec) && world.hosts.some(({ disk }) => disk?.log.termAt(index) === term);
 }
 
-/** `log` has the entry. */
+/** Judges an entry, which `log` has, by whether the possible future leaders have it. */
 function judgeByFutureLeaders(survey: LogSurvey, entry: EntryId, log: Log): EntryVerdict {
   const { moment, found, isComplete, isCertain, sharedIndex } = survey;
   const keeping = found.filter((leader) => isInPrefix(survey, leader.log, entry)).length;

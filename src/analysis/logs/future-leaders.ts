@@ -60,7 +60,10 @@ export interface FutureLeaders {
   readonly pendingLogs: readonly LogPrefix[];
 }
 
-/** Tables of nine servers need a few thousand. Beyond this, an entry that is not decided yet is unknown. */
+/**
+ * The most states that the search visits. Tables of nine servers need a few thousand. Beyond this, an entry that is not
+ * decided yet is unknown.
+ */
 const MAX_LOG_STATES = 20_000;
 
 /** Lists the servers whose logs let them vote for this one, itself included. */
@@ -71,7 +74,10 @@ export function listWillingVoters(logs: readonly LogPrefix[], candidate: ServerI
   return voters;
 }
 
-/** A removed server may stand until it knows that its removal is committed. */
+/**
+ * Whether a server with this log may stand for election. A removed one may until it knows that its removal is
+ * committed.
+ */
 function mayStand({ configuration, hasConfigurationEntry }: LogPrefix, server: ServerId): boolean {
   return isVoter(configuration, server) || hasConfigurationEntry;
 }
@@ -202,7 +208,10 @@ class FutureLeaderSearch {
     };
   }
 
-  /** Crashes are possible in every earlier turn, so they need one even without a sender. */
+  /**
+   * The turn of the search in which elections take place. Crashes are possible in every earlier turn, so they need one
+   * even without a sender.
+   */
   private get electionTurn(): number {
     return Math.max(this.senders.length, Math.sign(this.unwritten.length));
   }
@@ -269,7 +278,10 @@ class FutureLeaderSearch {
     }
   }
 
-  /** An entry is decided once one winner has it and one lacks it. One that is in every log needs no search. */
+  /**
+   * Whether every entry is decided, as it is once one winner has it and one lacks it. One that is in every log needs no
+   * search.
+   */
   private isEveryEntryDecided(): boolean {
     const winners = [...this.found.keys()];
     const inEveryLog = this.countInEveryLog();

@@ -42,7 +42,10 @@ function listShared(one: ShownTally, other: ShownTally): ServerId[] {
   return listCounted(one).filter((id) => listCounted(other).includes(id));
 }
 
-/** `isFounded` says whether a counted server has really given its vote or stored the entry. */
+/**
+ * Finds out how a tally that is no real majority was miscounted. Null if it is one. `isFounded` says whether a counted
+ * server has really given its vote or stored the entry.
+ */
 function findMiscount(tally: ShownTally, isFounded: (id: ServerId) => boolean): Pair | null {
   if (isMajority(tally, isFounded)) return null;
 
@@ -61,7 +64,10 @@ function findMiscount(tally: ShownTally, isFounded: (id: ServerId) => boolean): 
   return { ...failure, miscount: 'tooFew', servers: [] };
 }
 
-/** A vote from before the run has no ballot, and is taken on trust. */
+/**
+ * Whether a server has really given its vote in an election. A vote from before the run has no ballot, and is taken on
+ * trust.
+ */
 function hasVoted({ timeline }: TallyMoment, { server, term, ballots }: Election, id: ServerId): boolean {
   if (id === server || ballots.some(({ voter, isGranted }) => voter === id && isGranted)) return true;
 

@@ -27,7 +27,7 @@ export function locateStops(timeline: Timeline, stops: readonly StopJson[]): Sto
   }));
 }
 
-/** Locates the frames of a stop's figure, as stops are located. Undefined for one that is not reached by `stop`. */
+/** Locates the panels of a stop's figure, as stops are located. Undefined for one that is not reached by `stop`. */
 export function locatePanels(
   timeline: Timeline,
   frames: readonly PanelJson[],
@@ -46,7 +46,7 @@ export interface UnreachedFrame {
   readonly frameIndex: number;
 }
 
-/** Lists the frames that are missing from the figures of the stops that the run has reached. */
+/** Lists the panels that are missing from the figures of the stops that the run has reached. */
 export function listUnreachedFrames(timeline: Timeline, stops: readonly StopJson[]): UnreachedFrame[] {
   return locateStops(timeline, stops).flatMap(({ asked }, stopIndex) => {
     const frames = stops[stopIndex]?.figure?.frames;

@@ -158,7 +158,10 @@ function encodeProgram(state: ServerMember, { disk, writes }: ClusterHost): Json
   return [state, disk, ...writes.map((write) => write.disk)].map((holder) => holder?.program?.encode() ?? null);
 }
 
-/** Memory usually equals the disk, and then both hold the same log and snapshot objects, which need not be compared. */
+/**
+ * Whether a server's memory equals its disk. It usually does, and then both hold the same log and snapshot objects,
+ * which need not be compared.
+ */
 function memoryEqualsDisk(disk: Disk, { log, snapshot }: Durable, saved: LazyRecord, known: LazyRecord): boolean {
   const same = {
     ...(disk?.log === log && { log: undefined }),

@@ -199,7 +199,10 @@ async function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): Pr
   return args.strict && isIncomplete ? ExitCode.undone : ExitCode.ok;
 }
 
-/** The outcomes of requests are read from a timeline, which a plain run does without. */
+/**
+ * Formats the cluster's state. If there are requests, it builds a timeline to read their outcomes from, which a plain
+ * run does without.
+ */
 function formatState(scenario: Scenario, world: World, io: CliIo): string[] {
   if (listCalls(world).length === 0) return formatClusterState(scenario, world, []);
 
@@ -220,7 +223,7 @@ interface UnfinishedItems {
   readonly unreachedActions: readonly number[];
   /** Those of the `decide` actions that were given, and changed no decision. */
   readonly unusedDecisions: readonly number[];
-  /** Stops and frames are numbered from 1. */
+  /** Stops and panels are numbered from 1. */
   readonly unreachedStops: readonly number[];
   readonly unreachedFrames?: readonly { readonly stop: number; readonly frame: number }[];
 }
@@ -444,7 +447,7 @@ function listForced(host: ClusterHost | null): readonly DecideOrder[] {
   return host?.state.kind === 'server' ? (host.state.forced ?? []) : [];
 }
 
-/** Finds the scene's stops, and the frames of their figures, that the run does not reach within the limit. */
+/** Finds the scene's stops, and the panels of their figures, that the run does not reach within the limit. */
 function findUnreachedMoments(
   scenario: Scenario,
   until: { readonly atUs: number; readonly steps: number },

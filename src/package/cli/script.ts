@@ -99,7 +99,10 @@ export function alignVerdicts(lines: readonly DescribedLine[]): { line: number; 
   }));
 }
 
-/** A question about one entry's fate has its verdict as the answer, even where it can be read as a yes-or-no question. */
+/**
+ * Returns a line's answer. A question about one entry's fate has its verdict as the answer, even where it can be read
+ * as a yes-or-no question.
+ */
 function findAnswer({ status, remarks, answer }: DescribedLine): string | undefined {
   const aboutEntries: string[] = [];
   for (const remark of remarks) {

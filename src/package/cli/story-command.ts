@@ -37,7 +37,7 @@ interface StoryArguments {
   readonly json: boolean;
 }
 
-/** A story keeps its rows in memory, which takes up to a few kilobytes for each event. */
+/** The most steps in a story. It keeps its rows in memory, which takes up to a few kilobytes for each event. */
 const MAX_STORY_STEPS = 200_000;
 
 export const storySubcommand: Subcommand = {

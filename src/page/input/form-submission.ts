@@ -1,6 +1,6 @@
 import { getPageSignal } from '#scheduler/page-lifetime.ts';
 
-/** Like `requestSubmit`, which a frame without `allow-forms` ignores. The page's forms need only their handlers. */
+/** Like `requestSubmit`, which an iframe without `allow-forms` ignores. The page's forms need only their handlers. */
 export function submitForm(form: HTMLFormElement): void {
   if (form.reportValidity()) form.dispatchEvent(new SubmitEvent('submit', { bubbles: true, cancelable: true }));
 }
@@ -13,7 +13,7 @@ function takeOver(event: Event, form: HTMLFormElement | null): void {
   submitForm(form);
 }
 
-/** Makes submit buttons and Enter work without `allow-forms`. A frame cannot tell whether it has that permission. */
+/** Makes submit buttons and Enter work without `allow-forms`. An iframe cannot tell whether it has that permission. */
 export function submitFormsByScript(): void {
   const onClick = (event: MouseEvent): void => {
     const button = event.target instanceof Element ? event.target.closest<HTMLButtonElement>(SUBMIT_BUTTON) : null;

@@ -15,7 +15,7 @@ import { openProjectorWindow } from './projector.ts';
 export default function PresentDialog() {
   const { present, menus } = useTexts();
   const hasSpeakerView = useFeatures().some(({ slots }) => slots?.speaker !== undefined);
-  // The audience window replays the scenario, which a recorded run does not have.
+  // The projector window replays the scenario, which a recorded run does not have.
   const isRecorded = useAppState((state) => getCurrentRun(state).base === 'recording');
 
   const withSpeaker = (): void => {

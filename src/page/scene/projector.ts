@@ -73,7 +73,7 @@ export function syncPresentationWindows(): () => void {
     timer ??= setTimeout(broadcast, BATCH_DELAY_MS);
   };
 
-  // Until it receives its first message, the audience window shows an unrelated scene, which it must not broadcast to
+  // Until it receives its first message, the projector shows an unrelated scene, which it must not broadcast to
   // the speaker's window.
   let isSynced = isSpeaker;
   const lead = (): void => {

@@ -181,7 +181,7 @@ function layOutAnnotations(
   return { lines, annotations };
 }
 
-/** Faint messages hide nothing. */
+/** Returns the boxes of the message glyphs at rest, except for the faint ones, which hide nothing. */
 function listRestingGlyphs(world: World, context: ClusterDrawContext, highlights: Highlights): Box[] {
   const { timeline, step, atUs, layer } = highlights;
   if (layer === undefined || atUs === undefined) return [];
@@ -195,7 +195,10 @@ interface ServerState {
   readonly raft: Server;
 }
 
-/** Many scenes cut a follower off only to keep its log short, and its timer is then beside the point. */
+/**
+ * Whether the ring shows a stop at which a leader is running. Many scenes cut a follower off only to keep its log
+ * short, and its timer is then beside the point.
+ */
 function isStopWithLeader(layer: RingLayer | undefined, servers: readonly ServerState[]): boolean {
   return layer?.isStop === true && servers.some(({ up, raft }) => up && raft.role === 'leader');
 }

@@ -20,12 +20,15 @@ import { drawTimerArrow, drawTimerTick } from './timer-marks.ts';
 
 /** The arrow of a timer covers this share of the circle at least, and leaves the gap before its tick open. */
 const TIMEOUT_SHARES = { min: 0.15, max: 0.9, end: 0.012 };
-/** The lines of more restored connections would hide the messages. */
+/** The most restored connections that get a line. More would hide the messages. */
 const MAX_RESTORED_LINES = 6;
 const MAX_LABEL_LINES = 2;
 const ACTION_PADDING = { width: 6, height: 3 };
 
-/** `hasOwnLabel` says that the server has a label for what it has decided, which then serves for the reason too. */
+/**
+ * Annotates the ring with the reason for an event, and returns the marks that go with that. `hasOwnLabel` says that the
+ * server has a label for what it has decided, which then serves for the reason too.
+ */
 export function addReasonMarks(
   annotations: AnnotationLayout,
   reason: Reason,
@@ -113,7 +116,7 @@ function addChange(
   return addSubjectLabel(annotations, server, forms, meaning, context.layout);
 }
 
-/** An action has the outline that it has in the story. */
+/** Returns the forms of an action's label, in the outline that it has in the story. */
 function buildActionVariants(label: string, { noteStyle }: AnnotationLayout): Annotation[] {
   const variants = buildTextAnnotationVariants(label, { ...noteStyle, hasHalo: false });
   return variants

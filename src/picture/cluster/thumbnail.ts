@@ -26,7 +26,7 @@ const CLUSTER_SIZE = { width: 520, height: 290 };
 const DIAGRAM_WIDTH = 380;
 const DIAGRAM_SPAN_US = 300_000;
 const MAX_DIAGRAM_HOSTS = 5;
-/** Without these, a table's rating is its number of different logs. */
+/** The ratings of a table whose tallies show something notable. Any other is rated by its number of different logs. */
 const RATINGS = { brokenProof: 300, proof: 200, rivalsOrJoint: 100 };
 
 interface Moment {
@@ -36,7 +36,7 @@ interface Moment {
 }
 
 /** Lists the stops of a scene, or the ends of its script's lines. */
-/** The run is simulated in batches, so that a long one does not block the page. */
+/** The limits of one batch of simulation. Batches keep a long run from blocking the page. */
 const SIMULATION_BATCH = { atUs: 60 * US_PER_SECOND, maxSteps: 50 };
 
 function* listMoments(scenario: Scenario, texts: Texts): Job<Moment[]> {
@@ -134,7 +134,7 @@ function drawTable({ input, majorities }: Moment): FigureMark[] {
   return omitFinePrint(flattenLogsDrawing(drawLogs(options, TABLE_SIZE)));
 }
 
-/** Of all text, only that in the cells is large enough to read. */
+/** Removes the notes, and all text but that in the cells, which alone is large enough to read. */
 function omitFinePrint(marks: readonly FigureMark[]): FigureMark[] {
   return omitMarks(marks, ({ kind, className = '' }) =>
     kind === 'text' ? !className.startsWith('entry-') : /ring-note|callout|focused-index|name-badge/.test(className),

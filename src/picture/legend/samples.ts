@@ -320,7 +320,7 @@ export const SAMPLES_BY_SECTION = {
 const { servers, messages, logs, requests, values, tallies, subject, story, time, verdicts, protocols, timeline } =
   SAMPLES_BY_SECTION;
 
-/** This does not compile while a kind lacks a sample. */
+/** The sample of each kind of mark. This does not compile while a kind lacks one. */
 export const SAMPLES: Readonly<Record<MarkKind, readonly FigureMark[]>> = {
   ...servers,
   ...messages,

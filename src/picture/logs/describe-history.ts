@@ -10,7 +10,10 @@ function listLabels(marks: readonly FigureMark[]): string[] {
   });
 }
 
-/** An exported figure is one image to a screen reader, so its description lists the tallies, the bars, the requests, the sessions and the trail. */
+/**
+ * Adds the tallies, the bars, the requests, the sessions and the trail to a figure's description, since an exported
+ * figure is one image to a screen reader.
+ */
 export function describeHistory(figure: Figure): Figure {
   const labels = listLabels(figure.marks);
   if (labels.length === 0) return figure;

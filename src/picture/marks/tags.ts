@@ -33,7 +33,10 @@ const STATUS_SIZES: readonly Size[] = [
 const LANE_COST = 1.5;
 const NO_ROOM_COST = 100;
 
-/** A tag avoids lanes whether or not messages are on them, so that it does not move when one is sent. */
+/**
+ * Whether no lane crosses a tag. It avoids them whether or not messages are on them, so that it does not move when one
+ * is sent.
+ */
 export function isClearOfLanes({ middle, tag }: TagOption, lanes: readonly MessageLane[], margin = 0): boolean {
   const box = boxAround(middle, { width: tag.width / 2 + margin, height: tag.height / 2 + margin });
   return !lanes.some((lane) => doesLaneCross(lane, box));
@@ -47,7 +50,10 @@ export function drawBackdrop(box: Box): RectMark {
   return { kind: 'rect', ...box, radius: 4, fill: 'paper' };
 }
 
-/** A hairline sets a host's status apart from the names of passing messages. A note has none. */
+/**
+ * Puts an annotation on a backdrop. A hairline of `stroke` sets a host's status apart from the names of passing
+ * messages. A note has none.
+ */
 export function toTag({ width, height, marks }: Annotation, stroke?: ColourToken): Annotation {
   const box = boxAround(ORIGIN, { width: width / 2 + TAG_PADDING, height: height / 2 });
   const labels = marks.map((mark) => ({ ...mark, hasHalo: false }));
@@ -73,7 +79,7 @@ export function listServerTagPositions(
   };
 }
 
-/** A status has an outline, and so needs more padding than a note. */
+/** Makes the tag for a status, which has an outline, and so needs more padding than a note. */
 export function toStatusTag({ width, height, marks }: Annotation): Annotation {
   return toTag({ width: width + 2 * STATUS_PADDING.x, height: height + 2 * STATUS_PADDING.y, marks }, 'line');
 }

@@ -52,7 +52,7 @@ const MAX_DETAILED_MESSAGES = 20;
 const MAX_FLYING_MESSAGES = 96;
 /** In a crowd, a lane with less than this for each of its messages has such a stack too. In px. */
 const MIN_LANE_PER_MESSAGE = 32;
-/** Even a phone's short lanes show this many. */
+/** How many messages any lane shows one by one, even a phone's short ones. */
 const MIN_LANE_CAPACITY = 3;
 const MAX_EQUAL_NAMES = 3;
 const ARROWHEAD_REACH = 10;
@@ -60,7 +60,7 @@ const ARROWHEAD_REACH = 10;
 const MIN_LANE_FOR_REPLY = 48;
 const FLOOD_PROGRESS = 0.3;
 
-/** At both ends of a lane, there is space for a glyph like these. A small protocol writes its names on the glyphs. */
+/** The glyphs for which there is space at both ends of a lane. A small protocol writes its names on them. */
 const TYPICAL_GLYPH = { ...DEFAULT_MESSAGE_APPEARANCE, label: 'x=1' };
 const TYPICAL_PROTOCOL_GLYPH = { ...DEFAULT_MESSAGE_APPEARANCE, label: 'PREPARE 1' };
 /** That space takes at most this share of a lane at each end. */
@@ -192,7 +192,10 @@ export function layOutMessages(moment: MessageMoment, context: ClusterDrawContex
   return dropCoveredLabels(named, moment, context);
 }
 
-/** At rest, a small protocol's broadcast to many is named once, on its longest lane. */
+/**
+ * Whether a message would repeat the name of a small protocol's broadcast to many. At rest, that is named once, on its
+ * longest lane.
+ */
 export function repeatsBroadcastName(
   envelope: ClusterEnvelope,
   inFlight: readonly ClusterEnvelope[],
@@ -222,7 +225,7 @@ function isOmitted(
   return isAside?.(envelope) === true || (isOnWayBack && getMessageLane(layout, from, to).length < MIN_LANE_FOR_REPLY);
 }
 
-/** The subject comes first, then requests, replies and heartbeats. */
+/** Returns a message's sort key: the subject comes first, then requests, replies and heartbeats. */
 function getRank({ envelopes, look }: PlacedMessage, { isSubject }: MessageMoment): number {
   const isOther = isSubject === undefined || !envelopes.some(isSubject);
   return 4 * Number(isOther) + 2 * Number(look.kind === 'heartbeat') + Number(look.reply);
@@ -235,7 +238,10 @@ function keepFirstLabel(messages: readonly PlacedMessage[], keepsFirst: boolean)
   );
 }
 
-/** In motion, the first message keeps changing. Only the entries for the first follower keep their label, all the way. */
+/**
+ * Drops a message's label unless it carries entries to the first follower. In motion the first message keeps changing,
+ * whereas this one keeps its label all the way.
+ */
 function labelOneOfRound(message: PlacedMessage): PlacedMessage {
   const { from, to } = message.envelopes[0];
   const firstFollower = from === 1 ? 2 : 1;
@@ -243,7 +249,7 @@ function labelOneOfRound(message: PlacedMessage): PlacedMessage {
   return keepsLabel ? message : { ...message, look: toPlainMark(message.look) };
 }
 
-/** At rest, a message does without its label where that would cover another message, a disc or an accented arrowhead. */
+/** Drops each label that, at rest, would cover another message, a disc or an accented arrowhead. */
 function dropCoveredLabels(
   messages: readonly PlacedMessage[],
   { accented = [] }: MessageEmphasis,
@@ -294,7 +300,10 @@ function placeStack(
 
 const cacheAppearance = createWeakCache<ClusterEnvelope, MessageAppearance>();
 
-/** A glyph does without its words if, anywhere on its way, they would cover those of a host or leave the picture. */
+/**
+ * Returns how a message looks on its lane. It does without its words if, anywhere on its way, they would cover those of
+ * a host or leave the picture.
+ */
 export function getAppearanceOnLane(envelope: ClusterEnvelope, context: ClusterDrawContext): MessageAppearance {
   return cacheAppearance(envelope, [context], () => {
     const look = getPayloadAppearance(envelope.message, context);

@@ -136,7 +136,10 @@ interface CountedEntry {
   readonly counter: Server;
 }
 
-/** Looks in all panels, since one of them may have lost the entry. Undefined without a term, or if none has it. */
+/**
+ * Finds the entry whose copies are counted. Looks in all panels, since one of them may have lost it. Undefined without
+ * a term, or if none has it.
+ */
 function findCountedEntry(panels: readonly ReachedPanel[], index: number, term?: number): CountedEntry | undefined {
   for (const { world, input } of panels) {
     const copies = listRaftStates(world).map(({ log }) => log.entryAt(index));

@@ -12,7 +12,7 @@ import type { PanelRenderer, ReachedPanel } from './types.ts';
 const MIN_SIZE: Size = { width: 200, height: 140 };
 const LOW_SIZE: Size = { width: 360, height: 320 };
 const TALL_SIZE: Size = { width: 270, height: 360 };
-/** A taller ring would only move its servers apart. */
+/** The maximum ratio of a ring's height to its width. A taller ring would only move its servers apart. */
 const MAX_HEIGHT_PER_WIDTH = 1.25;
 
 export function createRingPanels(

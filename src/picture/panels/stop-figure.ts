@@ -64,7 +64,7 @@ export function prepareStopFigure({ scenario, timeline, stop, figure, texts, loc
   return { ...sizes, panels };
 }
 
-/** Like an answer with a focus, a panel shows only what its author has named. */
+/** Derives the view of a panel. Like an answer with a focus, a panel shows only what its author has named. */
 function derivePanelView({ caption, focus = {} }: PanelJson, input: ReachedPanel['input']): MomentView {
   return deriveMomentView({ ...input, topic: { kind: 'answer', stop: { text: caption, answerFocus: focus } } });
 }

@@ -35,7 +35,10 @@ const MAX_MARKER_RADIUS = 12;
 const TRACK_PADDING = 5;
 const CONNECTOR_THICKNESS = 3;
 const MAX_HIGHLIGHT_WIDTH = 96;
-/** A pair and the acceptances that follow it, so that the columns keep their width as these appear. */
+/**
+ * The fewest columns that the width is divided into: a pair and the acceptances that follow it, so that the columns
+ * keep their width as these appear.
+ */
 const MIN_COLUMNS = 3;
 
 const MARKER_KINDS = {
@@ -138,7 +141,10 @@ function drawChosenValues({ timeline, step, texts }: TalliesInput, width: number
   return drawParagraph(sentence, 0, 0, width, { size: FontSize.label, isStrong: true, ink }).marks;
 }
 
-/** A phone has no cluster beside the tallies, so a row says whether its server has crashed or is cut off. */
+/**
+ * Draws each server's row. A phone has no cluster beside the tallies, so a row says whether its server has crashed or
+ * is cut off.
+ */
 function drawRows(context: Context, size: Size): FigureMark[] {
   const { timeline, step, servers, majority, name, texts } = context;
   const { hosts, links } = timeline.worldAt(step);
@@ -228,7 +234,10 @@ function drawTally(tally: PaxosTally, column: number, context: Context): FigureM
   });
 }
 
-/** Raft's shared server refuses. That of Paxos promises, and reports what it has accepted. */
+/**
+ * Connects the two markers of a server that both majorities share. In Raft it refuses. In Paxos it promises, and
+ * reports what it has accepted.
+ */
 function drawConnector({ address, reported, hasForgotten }: SharedServer, context: Context): FigureMark {
   const { reports, nothing } = context.texts.protocolTexts.majorities;
   const from = getColumnX(0, context) + context.radius;

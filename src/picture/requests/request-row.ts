@@ -118,7 +118,9 @@ export function toRequestRow(outcome: RequestOutcome, input: RequestInput): Requ
   };
 }
 
-/** Every open question hides what has happened in fact. A recording does not have the facts. */
+/**
+ * Whether what has happened in fact is hidden. Every open question hides it, and a recording does not have the facts.
+ */
 export function hidesFacts({ hidden, timeline }: Pick<RequestInput, 'hidden' | 'timeline'>): boolean {
   return hidden.outcomes || hidden.commitment || timeline.spec.recorded !== undefined;
 }

@@ -182,7 +182,9 @@ export function layOutRequestTable(
   return { ...columns, axis, answerX, factX: hasRoom ? answerX + answerWidth : answerX, isStacked: !hasRoom };
 }
 
-/** The axis ends at a round time, so that the intervals do not move with every event of a wait. */
+/**
+ * Creates the time axis of the intervals. It ends at a round time, so that they do not move with every event of a wait.
+ */
 function createAxis(rows: readonly RequestRow[], left: number, right: number, input: RequestInput): IntervalAxis {
   const { toAxis } = input.name.script === undefined ? LINEAR_SCALE : getScriptScale(input.timeline);
   const times = rows

@@ -25,8 +25,8 @@ export interface RequestDemand {
 }
 
 /**
- * A run needs several rows if its requests can go wrong or come from several clients. This follows from its actions and
- * from no moment, so that the picture moves when the user acts, and never on a step.
+ * Returns how many rows of requests a run needs: several if they can go wrong or come from several clients. This
+ * follows from its actions and from no moment, so that the picture moves when the user acts, and never on a step.
  */
 export const getRequestDemand = weakMemoize((spec: ClusterSpec): RequestDemand => {
   const senders = new Set<number>();

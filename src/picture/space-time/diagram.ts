@@ -195,7 +195,9 @@ const MIN_SPAN_US = 1000;
 /** Above this number of events, individual lines are unreadable and density bars are drawn instead. */
 const MAX_DRAWN_EVENTS = 1500;
 
-/** Bars that still last at the moment get up to half of the width. */
+/**
+ * Returns the time at which an exported diagram ends. Bars that still last at the moment get up to half of the width.
+ */
 function findFigureEndUs(subject: FigureInput): number {
   const { recording, hidden, name, atUs, fromUs } = subject;
   if (recording !== undefined) return recording.last.atUs;
@@ -334,7 +336,10 @@ const getStroke = weakMemoize((slant: MessageLine) => {
   };
 });
 
-/** As in stepping: one server is followed through all of its messages, and several through those between them. */
+/**
+ * Whether a message concerns the followed servers. As in stepping, one server is followed through all of its messages,
+ * and several through those between them.
+ */
 function isFollowed({ passage: { envelope } }: MessageLine, { followedServers = [] }: DiagramSource): boolean {
   const ends = [envelope.from, envelope.to].filter((end) => !isClient(end));
   const isAmongFollowed = (end: number): boolean => followedServers.includes(end);

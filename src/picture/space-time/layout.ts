@@ -64,7 +64,10 @@ function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, number) => total + number, 0);
 }
 
-/** `wantedTracks` says for each lane how many tracks of requests it can use. They get what the height allows. */
+/**
+ * Lays out a diagram's lanes and axis. `wantedTracks` says for each lane how many tracks of requests it can use. They
+ * get what the height allows.
+ */
 export function createSpaceTimeGeometry(
   size: Size,
   addresses: readonly number[],
@@ -200,7 +203,10 @@ const LOST_LINE_FRACTION = 0.72;
 /** A message meets a request at the lower end of its interval's stroke. */
 const REQUEST_CLEARANCE = 5;
 
-/** `requestY` is the y of the request that a client's message belongs to, if that has a row. */
+/**
+ * Returns a message's line in the diagram. `requestY` is the y of the request that a client's message belongs to, if
+ * that has a row.
+ */
 export function toMessageLine(geometry: SpaceTimeGeometry, passage: MessageTransit, requestY?: number): MessageLine {
   const { envelope, endAtUs, fate } = passage;
   const getY = (address: number): number =>

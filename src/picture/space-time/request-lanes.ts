@@ -86,7 +86,7 @@ export function placeRequests(timeline: Timeline, lastStep: number, geometry: Sp
   return placed.sort(compareBySending);
 }
 
-/** From the lane's own upwards. */
+/** Returns the y of each of a client's tracks, from the lane's own upwards. */
 function listTrackYs(geometry: SpaceTimeGeometry, client: Address): number[] {
   const lane = geometry.addresses.indexOf(client);
   const extra = geometry.extraTracks[lane] ?? 0;

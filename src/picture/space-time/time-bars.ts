@@ -258,7 +258,7 @@ class BarPainter implements TimeBars {
     }
   }
 
-  /** The lanes with a true clock get ticks too, to compare with. */
+  /** Draws the ticks of the clocks. The lanes with a true clock get them too, to compare with. */
   drawClocks(clocks: readonly ClockSetting[]): void {
     const { geometry } = this;
     const { name, texts } = this.source;

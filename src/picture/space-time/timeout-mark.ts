@@ -8,7 +8,7 @@ import { type FigureMark, withMeaning } from '../marks/mark.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
 import { getLaneY, type SpaceTimeGeometry, timeToX } from './layout.ts';
 
-/** Bars lie above a lane, so the arrow runs below it. */
+/** How far below its lane the arrow runs. Bars lie above a lane. */
 const ARROW_OFFSET = 13;
 const LABEL_OFFSET = 23;
 const TICK_REACH = 4;

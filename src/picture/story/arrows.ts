@@ -112,7 +112,7 @@ function drawGraphArrow({ outcome, from, to }: Arrow, d: string, end: Point, tur
 
 const ARROW_LINE = { kind: 'path', stroke: 'text-2', thickness: 1.2 } as const;
 
-/** `turn` is the direction of the arrowhead, in degrees. */
+/** Draws a request's arrow along a path. `turn` is the direction of the arrowhead, in degrees. */
 export function drawRequestPath(d: string, end: Point, turn: number): FigureMark[] {
   return [{ ...ARROW_LINE, d }, drawHead(end, turn, 'text-2')];
 }
@@ -245,7 +245,7 @@ interface DiamondLook {
   readonly isSmall?: boolean;
 }
 
-/** The diamond of a pre-vote is pale, because nobody is in that term yet. */
+/** Draws the diamond of an election. That of a pre-vote is pale, because nobody is in that term yet. */
 export function drawElectionDiamond(term: number, { isReal, isWrong, isSmall = false }: DiamondLook): FigureMark[] {
   const radius = isSmall ? RADIUS + 1 : DIAMOND_RADIUS;
   const half = isSmall ? radius : radius + 3 * (String(term).length - 1);

@@ -32,7 +32,7 @@ export class StoryCanvas {
   private readonly options: StoryPaintOptions;
   private readonly typography: Typography;
   private readonly lanes: LanePainter;
-  /** Late messages cross other rows, so they lie beneath all of them. */
+  /** The curves of late messages. They cross other rows, so they lie beneath all of them. */
   private readonly curves: FigureMark[] = [];
   /** Where each item ends, to find the height at which a late message was sent. */
   private readonly ends: { readonly steps: readonly StoryStep[]; readonly y: number }[] = [];

@@ -18,7 +18,9 @@ export function getFirstStepFrom({ timeline, fromUs }: Pick<FigureInput, 'timeli
   return timeline.index.stepAt(fromUs - 1) + 1;
 }
 
-/** Of a time range that is too long, only the end is told. The headings say where it begins. */
+/**
+ * Builds the story of a figure's time range, or only of its end if it is too long. The headings say where it begins.
+ */
 function tellTimeRange(input: FigureInput): Story {
   const { timeline, step: lastStep } = input;
   const story = buildStory(timeline, {

@@ -41,7 +41,7 @@ export interface LaneEntries {
   readonly entries: readonly ChangedEntry[];
 }
 
-/** `own` are the steps of one server. Returns null if they neither add nor remove an entry. */
+/** Returns the entries that `own`, the steps of one server, add and remove. Null if there are none. */
 export function findLaneEntries(timeline: Timeline, own: readonly StoryStep[]): LaneEntries | null {
   const change = own.findLast(changesLog);
   const was = getRaftState(own[0]?.before);
@@ -98,7 +98,10 @@ interface DrawnEntries extends StepMarks {
   readonly halfWidth: number;
 }
 
-/** `y` is the middle of the first entry. `takenHalfWidths` has the reach of each lane's mark, or 0 if it has none. */
+/**
+ * Draws the changed entries on their lanes. `y` is the middle of the first entry. `takenHalfWidths` has the reach of
+ * each lane's mark, or 0 if it has none.
+ */
 export function drawLaneEntries(
   lanes: readonly LaneEntries[],
   takenHalfWidths: readonly number[],
@@ -140,7 +143,10 @@ function getReach(server: Address, side: 1 | -1, takenHalfWidths: readonly numbe
   return laneWidth - Math.max(neighbour, GAP) - GAP / 2;
 }
 
-/** A cell this small has no room for the table's tab, so its edge has the colour of its term. */
+/**
+ * Draws the cell of an added or removed entry. It is too small for the table's tab, so its edge has the colour of its
+ * term.
+ */
 function drawChangedEntry({ term, label, fate }: ChangedEntry, width: number, isWrong: boolean): FigureMark[] {
   const isErased = fate === 'removed' || fate === 'lost';
   const isCommitted = fate === 'committed' || fate === 'lost';

@@ -13,7 +13,7 @@ import type { StepMarks, StoryLayout } from './layout.ts';
 const GRAPH_TEXT_PADDING = 5.5;
 /** Half the height of a text line, which centres a row's first line on its marks. */
 const HALF_LINE = 9.5;
-/** A fold or a quiet stretch has no marks, so it needs less room above its line. */
+/** The space above the line of a fold or a quiet stretch, which has no marks and so needs less than a row. */
 const QUIET_ABOVE = 15;
 /** In a narrower column, the sentences are set smaller. */
 const MIN_FULL_SIZE_TEXT_WIDTH = 260;
@@ -33,7 +33,7 @@ export function paintGraph(story: Story, layout: StoryLayout, options: StoryPain
   return canvas.paint((item) => paintItem(item, canvas));
 }
 
-/** An item's height depends on nothing but the item, so no row moves when the cursor does. */
+/** Paints one item. Its height depends on nothing but the item, so no row moves when the cursor does. */
 function paintItem(item: StoryItem, canvas: StoryCanvas): DrawnItem {
   const { layout, context } = canvas;
   const top = canvas.y;

@@ -87,7 +87,7 @@ function simplifyLateRefusal(arrow: Arrow): Arrow {
   return arrow.outcome === 'refused' && !arrow.isWrong ? { ...arrow, lateSince: null } : arrow;
 }
 
-/** A tag is left out if its step has a mark, or if it is a client's request that its lane shows as an entry. */
+/** Whether a tag can be left out: its step has a mark, or it is a client's request that its lane shows as an entry. */
 function isToldByMark(tag: Tag, row: StoryRow, marked: readonly (LaneSign | LaneEntries)[]): boolean {
   const mark = marked.find(({ server }) => server === tag.server);
   if (mark === undefined || row.kind === 'fault') return false;
@@ -169,7 +169,7 @@ export function drawGraphRow(
   };
 }
 
-/** `getReach` returns half the width of a lane's mark, or 0 if it has none. */
+/** Draws the arrows within a row. `getReach` returns half the width of a lane's mark, or 0 if it has none. */
 function drawArrows(
   arrows: readonly Arrow[],
   y: number,

@@ -80,7 +80,10 @@ function isDrawn(step: StoryStep, isAboutVotes: boolean): boolean {
   return !isAboutVotes || message.type !== 'AppendEntriesRequest';
 }
 
-/** A cross needs a told refusal. Without one, the sign shows only that the message has arrived. */
+/**
+ * Returns the arrow of the message that a step receives, if any. A cross needs a told refusal. Without one, the sign
+ * shows only that the message has arrived.
+ */
 function toArrow(step: StoryStep, row: StoryRow, isRefused: boolean): Arrow[] {
   const envelope = getReceived(step);
   if (envelope === null) return [];

@@ -59,7 +59,10 @@ function getActionLabel(step: StoryStep, { texts: { actions, story } }: StoryTex
   return order.type === 'Decide' ? actions.decide.label : story.tags[order.type === 'Edit' ? 'edit' : order.type];
 }
 
-/** Clients have no lanes. Their requests are tags at the server that receives them last, or that they are sent to. */
+/**
+ * Returns the tags for a row's client requests, since clients have no lanes. Each is at the server that receives it
+ * last, or that it is sent to.
+ */
 function listRequestTags({ steps }: StoryRow, { name, texts }: StoryTextContext): Tag[] {
   const requests = steps.flatMap((step) => {
     const received = getReceived(step);
@@ -113,7 +116,9 @@ function getWideTagStyle({ lanesLeft, width }: StoryLayout): TagStyle {
   return { minX: lanesLeft - MARGIN + 1, maxX: width - 1, isGrey: false };
 }
 
-/** A graph reserves the accent colour for the current row. */
+/**
+ * Returns the style of a graph's tags. They are grey, because a graph reserves the accent colour for the current row.
+ */
 export function getGraphTagStyle({ timeRight, textLeft }: StoryLayout): TagStyle {
   return { minX: timeRight + MIN_TAG_GAP, maxX: textLeft - MIN_TAG_GAP, isGrey: true };
 }

@@ -23,7 +23,9 @@ import type { Typography } from './words.ts';
 
 export const PILL_PADDING = 10;
 const ROW_GAP = 8;
-/** Leaves a quiet stretch 24 px high, the least for something to click. */
+/**
+ * The gap after a quiet stretch in a compact story. It leaves the stretch 24 px high, the least for something to click.
+ */
 const COMPACT_QUIET_GAP = 3;
 export const PILL_HEIGHT = 17;
 const TYPOGRAPHY: Typography = {
@@ -154,7 +156,7 @@ export class WideStoryPainter {
     };
   }
 
-  /** From the top: tags, arrows and their signs, new leaders, and logs. */
+  /** Draws a row, from the top: tags, arrows and their signs, new leaders, and logs. */
   private drawRow(row: StoryRow, top: number): DrawnRow {
     const { layout, context } = this.canvas;
     const tags = listTags(row, context);
@@ -244,7 +246,7 @@ function drawMask({ x, y, width, height }: Box): FigureMark {
   return { kind: 'rect', x, y, width, height, fill: 'paper', className: 'story-ahead', meaning: 'decoration' };
 }
 
-/** `at` is the middle of the pill's top edge. */
+/** Returns the box of a pill, kept within the drawing. `at` is the middle of the pill's top edge. */
 function getPillBox(label: string, at: Point, layout: StoryLayout): Box {
   const width = estimateTextWidth(label, FontSize.caption) + PILL_PADDING;
   const x = clamp(at.x, width / 2, layout.width - width / 2);

@@ -65,7 +65,9 @@ export function drawParagraph(text: string, x: number, top: number, width: numbe
   return drawLines(breakLines(text, width, style, estimateTextWidth), x, top, style);
 }
 
-/** Bold letters are as wide as regular ones of a slightly larger size. */
+/**
+ * Returns the font size at which to measure a text. Bold letters are as wide as regular ones of a slightly larger size.
+ */
 function getMeasuredSize({ size, isStrong }: TextStyle): number {
   return isStrong === true ? size * STRONG_WIDTH_FACTOR : size;
 }

@@ -18,7 +18,7 @@ export async function prepareScenario(parsed: ParsedScenario): Promise<ParsedSce
   return checkCode(parsed);
 }
 
-/** If the scenario has code, the interpreter must be loaded. */
+/** Checks that a scenario's code compiles and fits the scenario. If there is any, the interpreter must be loaded. */
 export function checkCode(parsed: ParsedScenario): ParsedScenario {
   if (!parsed.ok || parsed.value.code === undefined) return parsed;
 
@@ -36,7 +36,10 @@ export function listCodeWarnings({ code, raft = {} }: Scenario): Omit<ScenarioWi
   return { warnings: warnings.map(toScenarioProblem), notes: notes.map(toScenarioProblem) };
 }
 
-/** The position goes into the message, because it is one in the program and not in the scenario's file. */
+/**
+ * Converts a problem in the code to one of the scenario. The position goes into the message, because it is one in the
+ * program and not in the scenario's file.
+ */
 function toScenarioProblem({ line, column, message }: Omit<ScenarioProblem, 'path'>): ScenarioProblem {
   return { path: 'code', message: `line ${line}, column ${column}: ${message}` };
 }

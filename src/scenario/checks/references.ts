@@ -330,7 +330,7 @@ function checkEmphasis(
     problems.add([...path, 'tally', 'index'], 'copies are paired with the election of one server; remove "index"');
 }
 
-/** The members of a figure, and of a frame's focus, that only one view can show. */
+/** The members of a figure, and of a panel's focus, that only one view can show. */
 const FIGURE_MEMBER_VIEWS: Readonly<Partial<Record<string, FigureJson['view']>>> = {
   columns: 'logs',
   cells: 'logs',

@@ -189,7 +189,7 @@ export const OPTIONAL_RAFT_FEATURES: readonly Feature[] = [
   },
 ];
 
-/** The names in a link's `p=`: the views of a frame, the audience's window, and the dialogs of a class. */
+/** The names in a link's `p=`: the views of an embed, the projector window, and the dialogs of a class. */
 const LINK_PANEL_NAMES = ['cluster', 'logs', 'spacetime', 'events', 'inspector', 'follow', 'class', 'cards'];
 
 /** A scenario is played as it is, or is the start of a search. */

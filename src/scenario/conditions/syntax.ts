@@ -182,7 +182,7 @@ class QueryParser {
     return left;
   }
 
-  /** As in Python, `not a == b` negates the comparison, whereas `!` binds to its operand. */
+  /** Parses `not`. As in Python, `not a == b` negates the comparison, whereas `!` binds to its operand. */
   private negation(): QueryNode {
     const { at } = this.next;
     if (this.acceptSign('not') === null) return this.comparison();

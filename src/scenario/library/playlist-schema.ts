@@ -15,7 +15,7 @@ import {
 
 export const MAX_ITEM_MINUTES = 600;
 
-/** These bound the input. A slide stops fitting the screen much earlier, which the editor reports. */
+/** The limits on a slide's input. A slide stops fitting the screen much earlier, which the editor reports. */
 export const MAX_SLIDE_LENGTH = { title: 200, text: 10_000 };
 
 export const MAX_TITLE_LENGTH = 200;
@@ -86,7 +86,10 @@ const slideItemSchema = objectSchema({
   whatIfs: whatIfsSchema,
 });
 
-/** The members choose the shape, so that a misspelt one gets the message of the shape that was meant. */
+/**
+ * A slide or a scene. The members choose the shape, so that a misspelt one gets the message of the shape that was
+ * meant.
+ */
 export const playlistItemSchema = eitherSchema(
   hasAnyMember('slide', 'title', 'text', 'markdown'),
   slideItemSchema,

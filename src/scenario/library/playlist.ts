@@ -77,7 +77,7 @@ export interface Lecture {
   readonly list: Playlist;
 }
 
-/** Longer playlists would make links too long to send. */
+/** The most items in a playlist. More would make links too long to send. */
 export const MAX_PLAYLIST_LENGTH = 80;
 
 /** The scenes of the 90-minute lecture. The remaining scenes are for homework and labs. */

@@ -199,7 +199,7 @@ export function formatScriptLink(script: string, event: number | null, view: Lin
   return `#/run?${params.toString()}`;
 }
 
-/** A script is free text, so none of the repairs for mangled links applies to it. */
+/** Parses a link that holds a script. That is free text, so none of the repairs for mangled links applies to it. */
 function parseScriptLink(hash: string): HandwrittenLink | null {
   const [, before = '', encoded, after = ''] = SCRIPT_LINK.exec(hash) ?? [];
   if (encoded === undefined) return null;

@@ -147,7 +147,7 @@ const noteMarkSchema = taggedUnionSchema(
   { server: { id: count }, message, entry, value: { server: count, column: enumSchema(...NOTE_COLUMNS) } },
 );
 
-/** How the sender's page named and framed the moment. */
+/** How the sender's page named and displayed the moment. */
 export const linkMomentSchema = objectSchema({
   title: v.exactOptional(textSchema(MAX_TITLE_LENGTH)),
   /** The last event of the sender's timeline, if that lies beyond the moment. */

@@ -208,7 +208,7 @@ export function appendLinkScreen(hash: string, screen: LinkScreen, compression: 
 
 type PartName = 'playlist' | 'moment' | 'notes' | 'debug' | 'original' | 'show';
 
-/** An empty part is left out. */
+/** Appends a compressed part to a link, unless it is empty. */
 async function appendPart(hash: string, name: PartName, value: object, compression: Compression): Promise<string> {
   if (Object.keys(value).length === 0) return hash;
 

@@ -28,7 +28,7 @@ function findScenarios(part: unknown): JsonObject[] {
   });
 }
 
-/** In a patch, null stands for no code. */
+/** Returns the scenarios in a link's part that have code. In a patch, null stands for no code. */
 function findCodeHolders(part: unknown): JsonObject[] {
   return findScenarios(part).filter(({ code }) => code !== undefined && code !== null);
 }

@@ -17,7 +17,7 @@ export interface LinkViewOptions {
   readonly panels?: readonly string[];
   readonly language?: string;
   readonly mode?: string;
-  /** Forces the theme of an embedded frame to match its host page, regardless of the reader's preference. */
+  /** Forces the theme of an embed to match its host page, regardless of the reader's preference. */
   readonly theme?: 'light' | 'dark';
   /** The lecture that the scene belongs to, as formatted by `formatLecture`. */
   readonly list?: string;

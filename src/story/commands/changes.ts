@@ -49,7 +49,10 @@ export function listRequestChanges(whatIf: Timeline, step: number, original: Tim
   return changes.reverse().sort((a, b) => rank(a) - rank(b));
 }
 
-/** An added request shifts the numbers of later ones, so a request is the nth of its client with the same command. */
+/**
+ * Indexes the outcomes by a key that matches across runs. An added request shifts the numbers of later ones, so a
+ * request is the nth of its client with the same command.
+ */
 function indexOutcomes(timeline: Timeline, step: number): Map<string, RequestOutcome> {
   const counts = new Map<string, number>();
   const outcomes = new Map<string, RequestOutcome>();
@@ -67,7 +70,7 @@ function endsAlike(a: RequestOutcome, b: RequestOutcome): boolean {
   return isDeepEqual(a.told, b.told) && a.harm?.kind === b.harm?.kind && classifyEffect(a) === classifyEffect(b);
 }
 
-/** The number of copies makes no difference to a client. */
+/** Says whether a request has taken effect. The number of copies makes no difference to a client. */
 function classifyEffect({ fact, operation }: RequestOutcome): 'done' | 'undone' | 'open' {
   if (operation.kind === 'get' || fact.kind === 'committed') return 'done';
   return fact.kind === 'overwritten' || fact.kind === 'erased' || fact.kind === 'skipped' ? 'undone' : 'open';

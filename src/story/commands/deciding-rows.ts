@@ -25,7 +25,7 @@ const PARTS = [
 ] as const;
 type Part = (typeof PARTS)[number];
 
-/** These begin a chain of events, so their first line counts. Of the others it is the last. */
+/** The parts that begin a chain of events, so that their first line counts. Of the others it is the last. */
 const OPENING_PARTS: readonly Part[] = ['fault', 'append', 'sending'];
 
 function findPart(fact: StoryFact, { runSteps, fact: outcome }: RequestOutcome): Part | null {

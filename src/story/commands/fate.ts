@@ -56,7 +56,7 @@ export function isRequestInFlight(tag: RequestTag, world: World): boolean {
   return messagesInFlight(world).some((envelope) => envelope.from === tag.client && isMessageOf(tag, envelope));
 }
 
-/** The record must cover the run up to `step`. */
+/** Returns what has become of a command. The record must cover the run up to `step`. */
 export function judgeCommand(timeline: Timeline, record: CommandRecord, step: number): CommandFate {
   const { command, entries, commitSteps, finished } = record;
   if (entries.length === 0)
@@ -116,7 +116,10 @@ export function findCurrentObstacle(timeline: Timeline, tracker: CommandTracker,
   return frozen?.paused === true ? { kind: 'frozen', server: frozen.address } : null;
 }
 
-/** Unless a leader writes in parallel, an entry that is not on its own disk reaches no follower. */
+/**
+ * Whether a command is held up by the leader's hanging disk. Unless a leader writes in parallel, an entry that is not
+ * on its own disk reaches no follower.
+ */
 function waitsForOwnDisk({ spec }: Timeline, world: World, leader: Server, tracker: CommandTracker): boolean {
   const view = new ClusterView(spec, world);
   const entry = tracker.findEntryOn(leader);

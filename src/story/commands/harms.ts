@@ -12,7 +12,7 @@ export interface AllowedHarms {
   readonly falseFailures: readonly ClientCall[];
 }
 
-/** A timeline has these, and so has a monitor. */
+/** The records from which harm to clients is read. A timeline has them, and so has a monitor. */
 type HarmRecords = Pick<Timeline, 'staleReads' | 'repeatedCommands' | 'requestFacts'>;
 
 export function listAllowedHarms(records: HarmRecords, world: World): AllowedHarms {

@@ -111,7 +111,10 @@ export const listCalls = weakMemoize((world: World): readonly ClientCall[] =>
   [...listEndedCalls(world, () => true), ...listWaitingCalls(world)].sort(compareBySending),
 );
 
-/** `call` must be from the world at `step`. */
+/**
+ * Returns a request's outcome: what its client was told, and what has happened in fact. `call` must be from the world
+ * at `step`.
+ */
 export function judgeRequest(timeline: Timeline, call: ClientCall, step: number): RequestOutcome {
   const effect = findEffect(timeline, call, step);
   const harm = findHarm(timeline, call, effect, step);

@@ -25,7 +25,10 @@ interface Candidate {
   readonly rank: number;
 }
 
-/** With `hidesFacts`, the choice depends only on who is waiting, since a row's presence would tell that it went wrong. */
+/**
+ * Chooses the requests that get a row. With `hidesFacts`, the choice depends only on who is waiting, since a row's
+ * presence would tell that it went wrong.
+ */
 export function chooseRequests(timeline: Timeline, step: number, limit: number, hidesFacts: boolean): ShownRequests {
   const world = timeline.worldAt(step);
   const count = listClients(world.hosts).reduce((sum, { requestCount }) => sum + requestCount, 0);
@@ -70,7 +73,10 @@ function getRank({ told, fact, harm }: RequestOutcome, hidesFacts: boolean): num
   return isGone || isAnsweredEarly || isUnknown ? Rank.unsettled : rankByAnswer;
 }
 
-/** Of those that wait, the oldest is the most likely to be stuck. Otherwise the newer one comes first. */
+/**
+ * Orders requests by rank. Of those that wait, the oldest comes first, as the most likely to be stuck. Otherwise the
+ * newer one does.
+ */
 function compareByRank(a: Candidate, b: Candidate): number {
   const bySending = compareBySending(a.outcome, b.outcome);
   return a.rank - b.rank || (a.rank === Rank.waiting ? bySending : -bySending);

@@ -228,7 +228,10 @@ function findWrittenIndex(was: Log, is: Log): number | null {
   return last === undefined || last === was.entryAt(is.lastIndex) ? null : is.lastIndex;
 }
 
-/** Under a broken rule, two leaders of one term can put different commands at one index. */
+/**
+ * Whether a log has this entry with this command. Under a broken rule, two leaders of one term can put different
+ * commands at one index.
+ */
 export function holdsEntry(log: Log | undefined, { index, term, command }: CommandEntry): boolean {
   const entry = log?.entryAt(index);
   return entry?.term === term && (command === undefined || isDeepEqual(entry.command, command));

@@ -49,7 +49,10 @@ export function readNewFollower(step: StoryStep): StatementOf<'stepsDown' | 'fol
   return [{ kind: 'stepsDown', cause: rule === 'removedLeaderRule' ? 'removed' : 'other', term, sender: null }];
 }
 
-/** A program may keep `currentLeader` in any way or not at all, so only a leader's request shows whom it follows. */
+/**
+ * Returns the leader of `term` whose request arrives in this step, or null. A program may keep `currentLeader` in any
+ * way or not at all, so only such a request shows whom it follows.
+ */
 function findRequestingLeader(step: StoryStep, term: number): number | null {
   const request = getReceived(step);
   if (request === null) return null;
@@ -96,7 +99,9 @@ function readCampaign(step: StoryStep): Statement[] {
   return [{ kind: 'toldToTakeOver', leader: received.from }, campaign];
 }
 
-/** Raft's objection explains a refusal only if the vote rule in use makes the same check. */
+/**
+ * Returns Raft's objection to a candidate, which explains a refusal only if the vote rule in use makes the same check.
+ */
 function explainRefusal(step: StoryStep, spec: ClusterSpec): Objection | null {
   const objection = findObjection(step);
   const decision = (findFact(step, 'VoteDecided') ?? findFact(step, 'PreVoteDecided'))?.decision;
@@ -126,7 +131,7 @@ function readVote(step: StoryStep, spec: ClusterSpec): Statement[] {
   return [{ kind: 'votes', candidate, isPreVote, isRepeated }];
 }
 
-/** Under other rules, a server may vote twice or win without a majority. */
+/** Whether elections follow Raft's own rules. Under others, a server may vote twice or win without a majority. */
 function hasRaftElections({ rules, broken, code }: ClusterSpec): boolean {
   return code === undefined && broken.length === 0 && (rules?.vote ?? rules?.win ?? rules?.stepDown) === undefined;
 }

@@ -102,7 +102,10 @@ function readWaitingClients({ hosts }: StoryStep, { log, first, last }: EntrySpa
   return statements;
 }
 
-/** After a violation, servers may have committed different entries, of which only one is recorded. */
+/**
+ * Whether it is certain that none of the entries is committed. After a violation, servers may have committed different
+ * entries, of which only one is recorded.
+ */
 function isKnownUncommitted(entries: EntrySpan, { step }: StoryStep, timeline: Timeline): boolean {
   const { recorded, code } = timeline.spec;
   const isCertain = recorded === undefined && code === undefined && (timeline.violations[0]?.step ?? Infinity) > step;

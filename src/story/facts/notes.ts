@@ -82,14 +82,20 @@ export function listNotes(steps: readonly StoryStep[], timeline: Timeline, rules
   });
 }
 
-/** No invariant that the run violates goes unmentioned: the steps that violate it first say so, once for each server. */
+/**
+ * Selects the violations that are the first of their invariant, once for each server, so that no invariant that the run
+ * violates goes unmentioned.
+ */
 function selectFirstViolations(violations: readonly Violation[], timeline: Timeline): Violation[] {
   return groupBy(violations, ({ invariant }) => invariant)
     .filter(([first]) => timeline.violations.find(({ invariant }) => invariant === first.invariant) === first)
     .flatMap((group) => groupBy(group, ({ servers }) => servers[0]).map(([first]) => first));
 }
 
-/** An invariant that is no guarantee mostly restates the mistake or the loss, so it is repeated only to fill a gap. */
+/**
+ * Selects one violation for each broken guarantee. An invariant that is no guarantee mostly restates the mistake or the
+ * loss, so it is repeated only to fill a gap.
+ */
 function selectViolations(violations: readonly Violation[], isExplained: boolean): Violation[] {
   const lacksCommitted = violations.some(({ invariant }) => invariant === 'leaderCompleteness');
   const harm = violations.filter(
@@ -121,7 +127,10 @@ function readCauses(step: StoryStep, timeline: Timeline, rules: RuleSources | un
   return [{ kind: 'customAnswer', deviation }, ...instead];
 }
 
-/** A count covers only voters, so it does not show that a learner has made up the majority. */
+/**
+ * Returns a remark if counting learners has changed the step. A count covers only voters, so it does not show that a
+ * learner has made up the majority.
+ */
 function readCountedLearners(step: StoryStep, timeline: Timeline): Remark[] {
   const rule = 'countLearners';
   const isCause =
@@ -136,7 +145,10 @@ function readCodeCauses({ deviation, difference }: StoryStep, { spec }: Timeline
   return remarks;
 }
 
-/** A broken rule may also give Raft's answer for other values than Raft would compare. */
+/**
+ * Whether a decision goes against Raft or was made by a broken rule, which may also give Raft's answer for other values
+ * than Raft would compare.
+ */
 function isOverruled(decision: Decision): boolean {
   return decision.brokenBy !== undefined || isAgainstRaft(decision);
 }
@@ -156,7 +168,10 @@ function readRules(step: StoryStep, timeline: Timeline): Remark[] {
   return [{ kind: 'deviates', rule: asked.find(isOverruled)?.rule ?? null }];
 }
 
-/** In a lab, finding the broken rule is the student's task. */
+/**
+ * Returns remarks on the decisions that go against Raft. A lab gets none, since finding the broken rule is the
+ * student's task.
+ */
 function readDecisions(step: StoryStep, timeline: Timeline): Remark[] {
   if (!step.differsFromEngine || timeline.spec.secret === true) return [];
 
@@ -213,7 +228,10 @@ function readDecision(decision: Decision, step: StoryStep): Remark | null {
   }
 }
 
-/** One count does not describe the two majorities of a joint configuration. */
+/**
+ * Returns a remark if a candidate would have won under Raft. Null in a joint configuration, whose two majorities one
+ * count does not describe.
+ */
 function readMissedWin(step: StoryStep): Remark | null {
   const server = getRaftState(step.after);
   if (server?.role !== 'candidate' || server.configuration.old !== null || !missesWin(step)) return null;

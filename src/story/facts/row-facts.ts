@@ -94,7 +94,7 @@ function withSendTimes(facts: readonly StoryFact[], { spec }: Timeline): StoryFa
   });
 }
 
-/** In the row of a read, a follower that accepts a heartbeat confirms that its sender is still the leader. */
+/** Returns the fact that a follower confirms its leader, as it does by accepting a heartbeat in the row of a read. */
 function listLeaderConfirmations(step: StoryStep, { kind }: StoryRow): StoryFact[] {
   const envelope = getReceived(step);
   if (kind !== 'read' || envelope?.message.type !== 'AppendEntriesRequest' || getRequestOutcome(step) !== 'accepted')
@@ -182,7 +182,10 @@ function isVoteDecidedByLastTerm({ kind, steps: [step] }: StoryFact): boolean {
   return log.lastIndex >= request.lastLogIndex && log.lastTerm < request.lastLogTerm;
 }
 
-/** Rows can overlap, and each shows the time of its main step. To keep the times in order, it must precede the next row. */
+/**
+ * Whether a step may be its row's main step. Rows can overlap, and each shows the time of that step, so to keep the
+ * times in order it must precede the next row.
+ */
 function canBeMainStep(step: StoryStep, { steps, nextRowStep = Infinity }: StoryRow): boolean {
   return step.step < nextRowStep && steps.includes(step);
 }

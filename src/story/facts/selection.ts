@@ -113,7 +113,7 @@ function isNews(fact: StoryFact, facts: readonly StoryFact[], row: StoryRow): bo
   }
 }
 
-/** That a rival refuses mostly goes without saying. */
+/** Whether a fact is the punctual refusal of a rival candidate, which mostly goes without saying. */
 function isRivalsRefusal(fact: StoryFact): boolean {
   const isRival = fact.kind === 'refuses' && fact.objection?.kind === 'votedForItself';
   return isRival && getDeliveryKind(fact.steps[0]) === 'punctual';
@@ -157,7 +157,10 @@ function isDecidingLoss(loss: StoryStep, facts: readonly StoryFact[], { steps, k
   return !hasSucceeded && !isReplaced;
 }
 
-/** Nobody misses a refused vote, or an acknowledgement of something that the row does not tell. */
+/**
+ * Whether a step carries a reply that nobody misses: a refused vote, or an acknowledgement of something that the row
+ * does not tell.
+ */
 function isIdleReply({ transit }: StoryStep, facts: readonly StoryFact[]): boolean {
   if (transit === null) return false;
   const { message, sentStep } = transit.envelope;

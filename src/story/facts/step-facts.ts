@@ -82,7 +82,7 @@ const RESULT_EVENTS: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
   ...(['SnapshotIgnored', 'FollowerLostLog', 'LogRegained', 'CopyFound'] as const),
   ...(['SessionGranted', 'SessionLost', 'SessionMissed'] as const),
 ]);
-/** Every state machine does these at the same index, so the leader's stands for all. */
+/** The events that every state machine has at the same index, so that the leader's stands for all. */
 const STATE_MACHINE_EVENTS: ReadonlySet<Fact['type']> = new Set(['CopyFiltered', 'CommandExpired', 'SessionExpired']);
 
 function isResult(event: Fact, { after }: StoryStep): boolean {

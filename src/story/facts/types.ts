@@ -124,7 +124,7 @@ interface LogStatements {
 export type DeliveryKind =
   'punctual' | 'late' | 'repeated' | 'queued' | 'resent' | 'afterWin' | 'earlier' | SenderChange;
 
-/** These are about a message's receiver. */
+/** The statements about messages. Their subject is the receiver. */
 interface MessageStatements {
   receives: { from: Address; message: WireMessage; manner: DeliveryKind };
   /** With `isOneOfSeveral`, the message is a client's request in a row that tells other commands too. */

@@ -1,6 +1,9 @@
 import { fillTemplate } from '../template.ts';
 
-/** `Intl.ListFormat` would load its locale data during the first render, which takes a slow phone a tenth of a second. */
+/**
+ * Joins items with commas and "and". `Intl.ListFormat` would load its locale data during the first render, which takes
+ * a slow phone a tenth of a second.
+ */
 function listed(things: readonly string[]): string {
   return things.length < 2 ? things.join('') : `${things.slice(0, -1).join(', ')} and ${things.at(-1)}`;
 }

@@ -221,7 +221,7 @@ export const dialogs: Texts['dialogs'] = {
   },
 };
 
-/** The page in a frame of another one, and what the share window offers for it. */
+/** Texts for the embedded page, and for the embedding options in the share dialog. */
 export const embed: Texts['embed'] = {
   openWhole: '在 Raftlight 中打开',
   clickForKeys: '点击后可用按键',

@@ -31,8 +31,9 @@ interface Origin {
 }
 
 /**
- * A variant of a variant starts from the same origin, so that changing a setting back restores the actions that were
- * left out or re-anchored. Acting in a variant makes a new spec, which is its own origin.
+ * The origin of each variant. A variant of a variant starts from the same origin, so that changing a setting back
+ * restores the actions that were left out or re-anchored. Acting in a variant makes a new spec, which is its own
+ * origin.
  */
 const origins = new WeakMap<ClusterSpec, Origin>();
 
@@ -84,7 +85,10 @@ export function createVariant(
   });
 }
 
-/** The title goes too if it heads a narration or if the rules change, since it often names a broken rule. */
+/**
+ * Removes a scenario's stops and description. The title goes too if it heads a narration or if the rules change, since
+ * it often names a broken rule.
+ */
 function withoutNarration({ beats: stops, about: _, title, ...rest }: Scenario, before: Scenario): Scenario {
   const rulesOf = ({ broken = [], rules = {}, code }: Scenario): string => JSON.stringify([broken, rules, code]);
   const isOutdated = title === before.title && (stops !== undefined || rulesOf(rest) !== rulesOf(before));
@@ -118,7 +122,7 @@ function withoutSettingsOfMissingHosts(scenario: Scenario): { settings: Scenario
   return { settings, settingsLeftOut: [...missing].sort((a, b) => a - b) };
 }
 
-/** In a larger cluster, the new servers go to the largest side of a partition, so that a majority stays one. */
+/** Adds a larger cluster's new servers to the largest side of a partition, so that a majority stays one. */
 function widenPartition(placed: ClusterPlacedAction, count: number): ClusterPlacedAction {
   const { action } = placed;
   if (action.do !== 'partition') return placed;
@@ -132,7 +136,7 @@ function widenPartition(placed: ClusterPlacedAction, count: number): ClusterPlac
   return { ...placed, action: { ...action, groups } };
 }
 
-/** In a smaller cluster, a partition applies to the servers that remain, if it still separates any. */
+/** Restricts each partition to the servers that remain in a smaller cluster, if it still separates any. */
 function narrowPartitions(settings: Scenario, actions: readonly ClusterPlacedAction[]): ClusterPlacedAction[] {
   // Servers join in the order of their numbers, so none can join after a gap.
   const joining = new Set(actions.flatMap(({ action }) => (action.do === 'join' ? action.server : [])));
@@ -149,7 +153,10 @@ function narrowPartitions(settings: Scenario, actions: readonly ClusterPlacedAct
   });
 }
 
-/** Validation reports a limited number of problems, and leaving out a `join` causes more, so this repeats. */
+/**
+ * Leaves out the actions that are invalid under the settings. Validation reports a limited number of problems, and
+ * leaving out a `join` causes more, so this repeats.
+ */
 function selectFittingActions(
   settings: Scenario,
   actions: readonly ClusterPlacedAction[],
@@ -164,8 +171,9 @@ function selectFittingActions(
 }
 
 /**
- * An action placed by step stays so while both runs take the same steps, which keeps its time exactly. After that, the
- * step number means another moment, and the action is anchored to its original time.
+ * Places the actions in a changed run so that they keep their times. An action placed by step stays so while both runs
+ * take the same steps, which keeps its time exactly. After that, the step number means another moment, and the action
+ * is anchored to its original time.
  */
 function keepTimes(original: Timeline, spec: ClusterSpec): readonly ClusterPlacedAction[] {
   const stepOf = ({ place }: ClusterPlacedAction): number => ('afterStep' in place ? place.afterStep : -1);

@@ -27,7 +27,10 @@ export interface ServerField {
 /** A search that finishes one batch of steps at a time, and yields what it has found in it. */
 export type HistorySearch<Found> = Job<void, Found | null>;
 
-/** A multiple of the distance between checkpoints, so that no step is replayed twice. */
+/**
+ * The number of steps in a batch. It is a multiple of the distance between checkpoints, so that no step is replayed
+ * twice.
+ */
 const BATCH_STEPS = 2 * CHECKPOINT_INTERVAL_STEPS;
 
 /** The step index tells where these can have changed, which saves replaying the rest. */

@@ -64,7 +64,7 @@ const phoneRequestSchema: v.GenericSchema<unknown, PhoneRequest> = v.strictObjec
 
 /** A phone counts as present if it has sent a request within this time. */
 const PRESENCE_TIMEOUT_MS = 15_000;
-/** In hexadecimal digits. The lecturer's tab stores an ID for each vote, so they are short. */
+/** The length of a voter's ID in hexadecimal digits. The lecturer's tab stores one for each vote, so they are short. */
 const VOTER_ID_LENGTH = 12;
 
 interface Phone {
@@ -176,7 +176,10 @@ class ClassSession {
     return this.pendingVotes.get(voter)?.answer ?? this.tallied[voter] ?? null;
   }
 
-  /** The ID depends on the round, so that the lecturer's window cannot follow a student from one answer to the next. */
+  /**
+   * Derives a voter's ID, which depends on the round, so that the lecturer's window cannot follow a student from one
+   * answer to the next.
+   */
   private getVoterId(token: string, poll: string): string {
     return sign(this.key, `voter ${token} ${poll}`).slice(0, VOTER_ID_LENGTH);
   }

@@ -28,7 +28,7 @@ import { syncWithClassServer } from './server-sync.ts';
 
 /**
  * Drives a class during a lecture. Arrow keys are handled by whichever window receives them. Timers, server requests
- * and changes to the run are handled only by the window that started the class, never by the audience window.
+ * and changes to the run are handled only by the window that started the class, never by the projector window.
  */
 
 const SYNC_INTERVAL_MS = 1_000;

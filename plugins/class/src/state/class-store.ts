@@ -31,7 +31,7 @@ export interface GroupVerdict {
   readonly votes: readonly [yes: number, no: number] | null;
 }
 
-/** The state of the class. It is shared between the speaker and audience windows, and survives a reload. */
+/** The state of the class. It is shared between the speaker and projector windows, and survives a reload. */
 export interface ClassroomState extends PhoneVotes {
   /** Random salt for poll IDs, so that they reveal nothing to phones. Null if no class is running. */
   readonly salt: string | null;
@@ -127,8 +127,7 @@ export function beginClass(withPhones: boolean): void {
 const otherWindow = pageState<{ channel: BroadcastChannel | null }>(() => ({ channel: null }));
 
 /**
- * Updates the class state in this window and the other one. While the audience display is frozen, the broadcast is
- * deferred.
+ * Updates the class state in this window and the other one. While the projector is frozen, the broadcast is deferred.
  */
 export function updateClassroomState(patch: Partial<ClassroomState>): void {
   classroomStore.setState(patch);
@@ -136,7 +135,7 @@ export function updateClassroomState(patch: Partial<ClassroomState>): void {
 }
 
 /**
- * Exchanges state changes with the other window. The speaker window also sends its full state whenever the audience
+ * Exchanges state changes with the other window. The speaker window also sends its full state whenever the projector
  * window needs it. Returns a function that stops syncing.
  */
 export function syncClassWithOtherWindow(isSpeaker: boolean): () => void {

@@ -108,8 +108,8 @@ export function applyGroupDecisions(classState: ClassroomState, round: readonly 
 }
 
 /**
- * The first deviation from Raft creates a branch, so the original run stays available for comparison. Later deviations
- * update that branch.
+ * Shows the run with the class's decisions. The first deviation from Raft creates a branch, so the original run stays
+ * available for comparison. Later deviations update that branch.
  */
 function showTimeline(state: AppState, timeline: Timeline): void {
   const { cursor } = state;
@@ -167,7 +167,10 @@ function describeSituation(state: AppState, choice: ServerDecision): string[] {
   return [messages.wantsVote(sender, term), messages.itsLog(lastLogIndex, lastLogTerm), yours, vote];
 }
 
-/** Memoised, because the search replays the run several times and the result for a given violation never changes. */
+/**
+ * Returns the decisions that have caused a violation. Memoised, because the search replays the run several times and
+ * the result for a given violation never changes.
+ */
 const getCachedCulprits = weakMemoize((violation: Violation) =>
   findDecisionsCausingViolation(currentTimeline(appStore.getState()), violation),
 );

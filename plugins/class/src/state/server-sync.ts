@@ -34,7 +34,10 @@ import { getCorrectPollAnswer, getCurrentPoll } from './questions.ts';
 
 const REQUEST_TIMEOUT_MS = 4_000;
 
-/** Phones open the link with a tap, so it may be longer than one that is sent. It carries all texts of its scene. */
+/**
+ * The maximum length of a take-home link, which carries all texts of its scene. Phones open it with a tap, so it may be
+ * longer than one that is sent.
+ */
 const MAX_TAKE_HOME_LENGTH = 8_000;
 
 /**
@@ -162,7 +165,7 @@ export function syncWithClassServer(): Promise<void> {
 async function syncNow(): Promise<void> {
   const { key, isDoorOpen } = classroomStore.getState();
   if (key === null) return;
-  // While the audience display is frozen, the phones keep their screen too.
+  // While the projector is frozen, the phones keep their screen too.
   const frozenScreen = appStore.getState().overlay.frozen ? sync().shownScreen : null;
   const screen = frozenScreen ?? (await buildScreen(appStore.getState(), classroomStore.getState()));
   sync().shownScreen = screen;

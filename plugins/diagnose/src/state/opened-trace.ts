@@ -13,7 +13,7 @@ import { getDiagnoseTexts } from '../texts/index.ts';
 type CheckedTraceFiles = { readonly files: readonly File[]; readonly clusters: readonly ClusterTraceResult[] };
 export type OpenedTrace = CheckedTraceFiles & TraceRun & { readonly cluster: ClusterTraceResult };
 
-/** Keyed by the run's `recorded` object, so that undo restores the trace together with the run. */
+/** The opened traces, keyed by the run's `recorded` object, so that undo restores the trace together with the run. */
 const tracesByRecording = new WeakMap<object, OpenedTrace>();
 /** The page gets a chance to render after this many bytes or steps. */
 const SLICE_SIZE = { bytes: 32_768, steps: 200 };
@@ -123,7 +123,7 @@ export async function openTraceAtLine(
   else showStoryAbout(step);
 }
 
-/** If the user cancels, resolves to the timeline as far as it has been replayed. */
+/** Replays a trace in time slices. If the user cancels, resolves to the timeline as far as it has been replayed. */
 async function replayToEnd(spec: Timeline['spec'], steps: number): Promise<Timeline> {
   const timeline = Timeline.of(spec);
   function* replay(): Job<void, number> {

@@ -40,7 +40,7 @@ export function CopyReportButton(shown: LogDiagramProps) {
   );
 }
 
-/** The logs of a bad week can yield 50,000 findings, far too many for a ticket. */
+/** The most findings that are copied. The logs of a bad week can yield 50,000, far too many for a ticket. */
 const MAX_FINDINGS = 500;
 
 /** Returns the report's text, limited to the findings nearest to the time window that the diagram shows. */

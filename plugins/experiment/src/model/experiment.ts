@@ -43,7 +43,7 @@ export interface SettingCombination {
 }
 
 const MAX_COMBINATIONS = 500;
-/** This many results fit easily into a phone's memory. */
+/** The most runs in one experiment. Their results fit easily into a phone's memory. */
 export const MAX_EXPERIMENT_RUNS = 5_000_000;
 
 /** Returns all combinations of values, with the last setting varying fastest. */

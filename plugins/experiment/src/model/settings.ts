@@ -225,7 +225,7 @@ function toBounds(range: RangeJson): readonly [number, number] {
   return typeof range === 'number' ? [range, range] : range;
 }
 
-/** Scenario files have microsecond precision. */
+/** Rounds a time in ms to the microsecond, which is the precision of scenario files. */
 function roundToMicroseconds(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }

@@ -93,7 +93,7 @@ export const MAX_ACCEPTABLE_LEADERLESS_SECONDS = 3600;
 /** A timeout fails if it causes more than this many times the leaderless time of the best one. */
 const CLIFF_FACTOR = 5;
 
-/** Results count as equal if they differ by at most 10 % or two standard errors. */
+/** Whether a result counts as equal to the best: it is worse by at most 10 % or two standard errors. */
 function isAsGood(candidate: MeasurementStatistics, best: MeasurementStatistics): boolean {
   const noise = 2 * Math.sqrt(candidate.error * candidate.error + best.error * best.error);
   return candidate.mean <= CLIFF_FACTOR * best.mean && candidate.mean - best.mean <= Math.max(noise, best.mean / 10);

@@ -18,7 +18,7 @@ export interface RuleTrial {
   readonly script: ScriptedCounterexample | null;
   /** In a lecture the verdict waits, so that the class can predict it. Null elsewhere. */
   readonly prediction: 'open' | 'revealed' | null;
-  /** How many rows the clicker has moved the counterexample on, in the audience's window. */
+  /** How many rows the clicker has moved the counterexample on, in the projector window. */
   readonly offset: number;
 }
 

@@ -26,9 +26,12 @@ export const TRIAL_UNITS = WATCHED_UNITS + PATIENCE_UNITS;
 
 /** The unit under the default settings. */
 export const DEFAULT_UNIT_US = rangeFromJson(SCENARIO_DEFAULTS.electionTimeoutMs).highUs;
-/** Default Raft gets over the loss of a leader in this time, even with a split vote. */
+/**
+ * The longest time without a leader that is ordinary. Default Raft gets over the loss of a leader in this time, even
+ * with a split vote.
+ */
 export const MAX_ORDINARY_DOWNTIME_US = 2 * DEFAULT_UNIT_US;
-/** Default Raft answers a command sooner than this, even across an election. */
+/** The wait from which a command counts as slow. Default Raft answers sooner, even across an election. */
 export const LONG_WAIT_US = GRACE_UNITS * DEFAULT_UNIT_US;
 
 /** The interval between probes. It is no round number, so that the probes do not keep step with a periodic fault. */
@@ -49,7 +52,10 @@ export interface ServiceReport {
   readonly observation: RunObservation;
 }
 
-/** Three depositions in one trial are an outage, even if retries hide them from the clients. */
+/**
+ * What each deposition adds to the severity. Three in one trial are an outage, even if retries hide them from the
+ * clients.
+ */
 const SEVERITY_PER_DEPOSITION = 0.05;
 export const MIN_OUTAGE_SEVERITY = 0.15;
 
@@ -86,7 +92,7 @@ export interface JudgedCommand extends ObservedCommand {
   readonly isServed: boolean;
 }
 
-/** A command is served if it succeeds within `patienceUs`. */
+/** Marks each command as served if it succeeds within `patienceUs`. */
 export function judgeCommands({ world, start, commands }: RunObservation, patienceUs: number): JudgedCommand[] {
   const endings = indexEndings(world, start.world.nowUs);
   return commands.map((command) => {

@@ -13,7 +13,9 @@ export type Gap = { readonly kind: keyof typeof NAMED_GAPS; readonly name: strin
 
 type UnnamedGap = keyof typeof GAP_NAMES;
 
-/** These concern the clients, the state machine or a provided function, so they apply to any program. */
+/**
+ * The switches that apply to any program, because they concern the clients, the state machine or a provided function.
+ */
 const ADJUSTABLE_SWITCHES: readonly SwitchName[] = [
   'maxEntriesPerAppend',
   'clientRetries',
@@ -22,7 +24,7 @@ const ADJUSTABLE_SWITCHES: readonly SwitchName[] = [
   'sessionTimeoutMs',
 ];
 
-/** Without edited code, the listing gets the lines for snapshots as soon as a run needs them. */
+/** Whether the code has lines for snapshots. Without edited code, the listing gets them as soon as a run needs them. */
 function coversSnapshots(code: ServerProgram | undefined): boolean {
   return code === undefined || code.hasSnapshots;
 }

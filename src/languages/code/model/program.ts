@@ -8,10 +8,10 @@ import { assembleListing, getListing, type Listing, type ListingSwitches, type P
 import { stepProgram } from './runtime/step.ts';
 import { hasSnapshotHandler } from './snapshot-use.ts';
 
-/** A text with errors has warnings too, so that its author can fix everything at once. */
+/** A program or its errors. A text with errors has warnings too, so that its author can fix everything at once. */
 type Compiled = Result<Program, readonly CodeProblem[]> & Pick<Program, 'warnings'>;
 
-/** Scripts and searches turn one scenario into many specs, so the latest programs are cached. */
+/** A cache of the latest programs, since scripts and searches turn one scenario into many specs. */
 const recent: { readonly text: string; readonly raft: Listing; readonly compiled: Compiled }[] = [];
 const CACHE_SIZE = 8;
 

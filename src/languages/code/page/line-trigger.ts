@@ -82,7 +82,7 @@ function hasLine({ lines }: Listing, id: string): boolean {
 
 const ALL_SWITCHES = Object.fromEntries(LISTED_SWITCHES.map((name) => [name, true]));
 
-/** A breakpoint outlives its run, so its line may belong to a switch that is off. */
+/** Names a breakpoint's line. A breakpoint outlives its run, so its line may belong to a switch that is off. */
 function formatLineTarget({ id, servers }: LineTarget, state: AppState): string {
   const listing = [getRunListing(state), getListing({}), getListing(ALL_SWITCHES)].find((each) => hasLine(each, id));
   const line = listing?.lines.find((each) => each.id === id && each.removedBy === undefined);

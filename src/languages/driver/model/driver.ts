@@ -268,7 +268,7 @@ export class ScriptDriver extends RunDriver {
     return listServerHosts(this.run).map(({ address }) => address);
   }
 
-  /** The state of a crashed server is what it has on disk. */
+  /** Returns a server's state. That of a crashed server is what it has on disk. */
   state(server: ServerId): Server {
     const state = getRaftState(this.run.host(server));
     assert(state !== null, 'a script names only Raft servers');

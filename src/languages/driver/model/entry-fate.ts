@@ -41,7 +41,7 @@ function hasLostDisk({ spec, world }: LogMoment): boolean {
   return taken.some(({ action }) => action.do === 'wipe');
 }
 
-/** `driver` is at the moment of the survey. Only its copies are played. */
+/** Finds what can become of an entry. `driver` is at the moment of the survey. Only its copies are played. */
 export function* findEntryFate(driver: ScriptDriver, survey: LogSurvey, id: EntryId): Job<EntryFate> {
   const { moment, view } = survey;
   const entry = findEntryCopies(moment, id);

@@ -50,7 +50,10 @@ type Timing =
   /** One server always has the shortest timeout and the others long ones, or it always has the longest. */
   | { readonly kind: 'fastest' | 'slowest'; readonly server: ServerId };
 
-/** The first run has random timeouts. What happens in it decides which others are worth trying. */
+/**
+ * Lets copies of the cluster run by themselves under several timings. The first has random timeouts. What happens in it
+ * decides which others are worth trying.
+ */
 export function* runFreely<Observer extends FreeRunObserver>(
   driver: ScriptDriver,
   options: FreeRunOptions,

@@ -119,7 +119,10 @@ function* answerByTrial(driver: ScriptDriver, line: Line, isForecast: boolean): 
   driver.entries.mentionIfKnown(trial.entries.lastMentioned);
 }
 
-/** An entry can be committed although no server knows it, or ever will. Returns false if one is known not to be. */
+/**
+ * Answers whether entries are committed, as they can be although no server knows it, or ever will. Returns false, and
+ * answers nothing, if one is known not to be.
+ */
 function* answerIfCommitted(driver: ScriptDriver, entries: readonly EntryReference[]): Job<boolean> {
   const copy = driver.copy();
   yield* answerQuestion(copy, { kind: 'isCommitted', entries, claim: null });
@@ -131,7 +134,7 @@ function* answerIfCommitted(driver: ScriptDriver, entries: readonly EntryReferen
   return true;
 }
 
-/** "Will A read x?" takes for granted that a client asks. */
+/** Whether a clause has only reads and appends. "Will A read x?" takes for granted that a client asks. */
 function isClientRequest({ instructions }: Clause): boolean {
   return instructions.every(({ kind }) => kind === 'read' || kind === 'append');
 }

@@ -23,7 +23,10 @@ export class TrialBudget {
       throw new InstructionError({ key: 'tooManyFreeRuns', expected: LIMITS.freeRunEvents });
   }
 
-  /** A search has a bound of its own, so the one that exceeds the limit still counts. Only the next is refused. */
+  /**
+   * Surveys the logs, and charges that to the budget. A search has a bound of its own, so the one that exceeds the
+   * limit still counts. Only the next is refused.
+   */
   *survey(moment: LogMoment, hasLeftRaft: boolean): Job<LogSurvey> {
     const spent = this.finder.stateCount;
     const survey = yield* surveyLogs(moment, hasLeftRaft, this.finder);

@@ -58,7 +58,10 @@ export interface CompiledScript extends ScriptServers {
   readonly notes: readonly ScriptProblem[];
 }
 
-/** Short, so that the messages of many lines fit into one election timeout, by which leases and CheckQuorum count. */
+/**
+ * The latency in a script. It is short, so that the messages of many lines fit into one election timeout, by which
+ * leases and CheckQuorum count.
+ */
 const LATENCY_MS = 2;
 const LOG_QUESTIONS: readonly InstructionKind[] = [
   'whoCanWin',
@@ -252,7 +255,10 @@ function collectKinds(lines: readonly ParsedLine[]): ReadonlySet<InstructionKind
   return new Set(instructions.map(({ kind }) => kind));
 }
 
-/** A session adds an entry that no line names, so only a script that retries has one. The client never retries by itself. */
+/**
+ * Adapts the switches to what a script's lines need. A session adds an entry that no line names, so only a script that
+ * retries has one. The client never retries by itself.
+ */
 function adaptSwitches(switches: Switches, lines: readonly ParsedLine[]): Switches {
   const kinds = collectKinds(lines);
 

@@ -123,7 +123,10 @@ const MEMBER_LISTS = [
   /^([\w-]+)(?:(?:,? +and|,| +&) +[\w-]+)+ +(?:join|leave|are +(?:added|removed))\b/i,
 ];
 
-/** Such a line seems to name an unknown server, but declaring that server would make it a member from the start. */
+/**
+ * Whether a line adds or removes several members. It seems to name an unknown server, but declaring that server would
+ * make it a member from the start.
+ */
 function changesSeveralMembers(text: string, names: readonly string[]): boolean {
   return MEMBER_LISTS.some((pattern) => {
     const [, name = ''] = pattern.exec(text) ?? [];
@@ -238,7 +241,10 @@ function isReadable(text: string, names: readonly string[]): boolean {
   }
 }
 
-/** A slip of the fingers keeps the first letter. That rules out opposites such as "unisolated". */
+/**
+ * Whether a word is a slip of the fingers for another. Such a slip keeps the first letter, which rules out opposites
+ * such as "unisolated".
+ */
 function isTypo(written: string, meant: string): boolean {
   if (written.length < 4 || written[0] !== meant[0]) return false;
 
@@ -279,7 +285,10 @@ function findUnknownServer(
   return suspects.find((suspect) => looksLikeName(suspect) && fits(suspect)) ?? null;
 }
 
-/** "Alcie" is Alice, but "node4" is not a misspelt "node1". */
+/**
+ * Returns the error for an unknown server, with a correction if its name is misspelt. "Alcie" is Alice, but "node4" is
+ * not a misspelt "node1".
+ */
 function blameServer(source: SourceLine, suspect: Token, names: readonly string[]): ScriptError {
   const similar = names.filter((name) => isTypo(suspect.word, name.toLowerCase()));
   const isMisspelt = similar.length === 1 && !/\d/.test(suspect.word);
@@ -308,7 +317,10 @@ function findSimilarExample(tokens: readonly Token[], matches: readonly PartialM
   return best?.example ?? null;
 }
 
-/** "What is safe?" begins like no line about safety, but it ends like "which entries are safe?". */
+/**
+ * Finds an example question that ends in the same topic. "What is safe?" begins like no line about safety, but it ends
+ * like "which entries are safe?".
+ */
 function findOpenQuestion(tokens: readonly Token[]): string | null {
   const line = tokens.map(({ word }) => word).join(' ');
   const topic = /^wh\w+(?:'s| is| are) (\w+)(?: \?)?$/.exec(line)?.[1];

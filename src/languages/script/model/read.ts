@@ -150,7 +150,7 @@ function rejectLabelledLog(source: SourceLine): void {
   throw new ScriptError({ key: 'labelledLog', found: label[1] ?? '', expected: row }, column);
 }
 
-/** In a table of logs without colons, a server with an empty log is only a name. */
+/** Parses the row of a server with an empty log, which is only a name in a table of logs without colons. */
 function parseEmptyRow(source: SourceLine, setup: readonly SetupLine[]): SetupLine | null {
   const name = /^[ |]*([\p{L}\p{N}_-]+)[ ,;|]*$/u.exec(source.text)?.[1];
   const logs = setup.filter(({ kind }) => kind === 'log');

@@ -40,7 +40,7 @@ export function openStepsToLogs(text: string): void {
   offerWayBack(replacedLogs, { label: backToLogs, run: () => openText(logs, 'scriptEditor') });
 }
 
-/** The offer ends with the next change. */
+/** Shows a notice that offers a way back, until the next change. */
 export function offerWayBack(text: string, action: { readonly label: string; readonly run: () => void }): void {
   const { setNotice, undoStack } = appStore.getState();
   setNotice({
@@ -95,7 +95,10 @@ function continueConversation({ scenario, source }: ToolRun, writtenAs: string |
   return { ...keepConversation({ ...before, branches }, fresh, getVersionName), ...pickShareDrafts(before) };
 }
 
-/** The checksums cover the start and the actions, but not what a custom rule or edited code says. */
+/**
+ * Returns a key that identifies a script's run. The checksums cover the start and the actions, but not what a custom
+ * rule or edited code says.
+ */
 function getRunKey({ servers, raft, broken, rules, code, script }: Scenario): string {
   const lines = script?.lines.map(({ line, lastStep, checksum }) => [line, lastStep, checksum]);
   return JSON.stringify([rules, code, lines?.length === 0 ? [servers, raft, broken] : lines]);

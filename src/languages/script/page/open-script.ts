@@ -17,7 +17,7 @@ export async function readScript(
   await prepareDraft(text, undefined, {});
   const { script, scenario, problems } = getDraft(text, language, {});
 
-  // A frame has no editor to show mistakes in, and a file with another ending may be a server's log.
+  // An embed has no editor to show mistakes in, and a file with another ending may be a server's log.
   const mayBeOtherFile = source.kind === 'file' && !/\.raft$/i.test(source.name);
   const isEmbed = linkOptions.mode === 'embed';
   if (problems.length > 0 && (mayBeOtherFile || isEmbed)) return fail(problems.map(formatScenarioProblem).join('\n'));

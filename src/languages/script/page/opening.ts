@@ -39,7 +39,10 @@ export async function prepareEditor(request: EditorRequest): Promise<() => void>
   return () => openEditor(ok({ text, origin: 'elsewhere' }), 'otherScript');
 }
 
-/** The first visit plays by itself, so its run is not the user's until they act. */
+/**
+ * Whether the user has yet to do anything in the run. The first visit plays by itself, so its run is not theirs until
+ * they act.
+ */
 function isUntouched(state: AppState): boolean {
   const { source, cursor, scenario } = state;
   if (source.kind === 'first' && isFirstRunUnchanged(currentTimeline(state))) return true;

@@ -167,7 +167,7 @@ const EXPLANATION_BY_RULE: {
   monotonicReadRule: ({ outcome }) => (outcome ? 'clientGoesForward' : 'clientSawMore'),
 };
 
-/** A vote is decided by the terms, by an earlier vote in the term, or by the logs. */
+/** Picks the explanation of a vote, which is decided by the terms, by an earlier vote in the term, or by the logs. */
 function explainVote({
   outcome,
   decisive,

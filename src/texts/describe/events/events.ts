@@ -32,7 +32,7 @@ const describers: {
 };
 
 /**
- * These sentences assume that a server's view of the others is correct. If the run is not Raft, the title is used
+ * The sentences that assume that a server's view of the others is correct. If the run is not Raft, the title is used
  * instead.
  */
 const SENTENCES_ASSUMING_RAFT: ReadonlySet<string> = new Set<keyof Texts['eventSentences']>([
@@ -41,7 +41,7 @@ const SENTENCES_ASSUMING_RAFT: ReadonlySet<string> = new Set<keyof Texts['eventS
   'logsMatchWithEntries',
 ]);
 
-/** These rely on what Raft does in other steps, such as resetting a timer or holding messages. */
+/** The sentences that rely on what Raft does in other steps, such as resetting a timer or holding messages. */
 const SENTENCES_ASSUMING_LISTING: ReadonlySet<string> = new Set<keyof Texts['eventSentences']>([
   ...(['timesOut', 'timesOutAgain', 'asksForPreVotes', 'asksForPreVotesAgain', 'winsPreVotes'] as const),
   ...(['timesOutByHand', 'asksForPreVotesByHand', 'readAwaitsCommit'] as const),

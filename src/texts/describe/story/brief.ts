@@ -77,7 +77,10 @@ function describeDecidingVote(
   return fillTemplate(texts.story.elections.decidedBy, { voter: name(received.from) });
 }
 
-/** A violation is only named, and the card says how it came about. A stale read that the settings allow violates no rule. */
+/**
+ * Words a row's notes briefly. A violation is only named, and the card says how it came about. A stale read that the
+ * settings allow violates no rule.
+ */
 function describeNotesBriefly(notes: readonly StoryNote[], context: StoryTextContext): string[] {
   const violations = notes.flatMap((note) =>
     note.kind === 'violation' && note.violation.allowedBy === undefined ? [note.violation] : [],

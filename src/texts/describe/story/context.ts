@@ -68,7 +68,10 @@ export function nameEntries(span: EntrySpan, context: StoryTextContext): string 
   return formatEntryName(chooseName(span, context), context.texts);
 }
 
-/** A configuration that is removed is not "the new configuration", so it is named by its index. */
+/**
+ * Names entries that are removed. A configuration among them is not "the new configuration", so it is named by its
+ * index.
+ */
 export function nameRemovedEntries(span: EntrySpan, context: StoryTextContext): string {
   const name = chooseName(span, context);
   const hasNew = name.commands?.some(

@@ -271,7 +271,7 @@ const DESCRIBERS: Describers = {
     }),
 };
 
-/** The titles of these events would leave out what the reader needs. */
+/** The events that are told by their full sentence, because their titles would leave out what the reader needs. */
 const EVENTS_IN_FULL: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
   'CodeFailed',
   'OrderGiven',

@@ -60,21 +60,27 @@ const ANSWERS: readonly StoryFact['kind'][] = [
   'acknowledges',
 ];
 
-/** If a leader steps down and goes against Raft in one step, the note is about its answer, which must be told too. */
+/**
+ * Adds the server's answer to a headline about stepping down. If it goes against Raft in the same step, the note is
+ * about that answer, which must be told too.
+ */
 function withAnswer(main: string, { kind, steps }: StoryFact, context: StoryTextContext): string {
   const facts = kind === 'stepsDown' ? listStepFacts(steps[0], context.timeline) : [];
   const answer = facts.find((other) => ANSWERS.includes(other.kind));
   return answer === undefined ? main : main + context.texts.betweenSentences + describeHeadline(answer, context).main;
 }
 
-/** The short forms of these facts are about one server, but a row says them of several at once. */
+/**
+ * Returns the row's full sentence if a fact is said of several servers at once and its short form is about one.
+ * Otherwise null.
+ */
 function keepShared(fact: StoryFact, context: StoryTextContext): HeadlineText | null {
   const isSingular =
     fact.kind === 'refuses' || fact.kind === 'rejects' || (fact.kind === 'stores' && fact.senderChange !== null);
   return isSingular && fact.hosts.length > 1 ? { main: describeFact(fact, context) } : null;
 }
 
-/** The usual headlines of these facts say what Raft has done before or does next, which edited code need not. */
+/** The facts whose usual headlines say what Raft has done before or does next, which edited code need not. */
 const FACTS_ASSUMING_RAFT: ReadonlySet<StoryFact['kind']> = new Set(['campaigns', 'wins', 'stores', 'commits']);
 
 function shortenUnderCode(fact: StoryFact, context: StoryTextContext): HeadlineText | null {
@@ -82,7 +88,10 @@ function shortenUnderCode(fact: StoryFact, context: StoryTextContext): HeadlineT
   return { main: describeFact(fact.kind === 'commits' ? { ...fact, count: null } : fact, context) };
 }
 
-/** Under a changed rule, a server can count votes or copies that do not exist, in a step that is itself correct. */
+/**
+ * Adds a reason about a majority, unless a rule is changed. A server can then count votes or copies that do not exist,
+ * in a step that is itself correct.
+ */
 function withMajorityReason(main: string, reason: string, { timeline }: StoryTextContext): HeadlineText {
   return hasUnchangedRules(timeline.spec) ? { main, reason, isReasonUsual: true } : { main };
 }

@@ -120,7 +120,7 @@ function describeNote(note: StoryNote, subjects: Subjects, context: StoryTextCon
   }
 }
 
-/** Not every answer of Raft has a sentence. */
+/** Words the answer of a custom rule, or Raft's in its place. Undefined for an answer of Raft that has no sentence. */
 function describeCustomRule(
   { kind, deviation }: Extract<StoryNote, { kind: 'customAnswer' | 'raftAnswer' }>,
   subjects: Subjects,

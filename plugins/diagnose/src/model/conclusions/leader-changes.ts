@@ -388,7 +388,10 @@ function findEarliestStartUs(us: number, succession: Succession, context: Diagno
   );
 }
 
-/** A hashicorp/raft follower does not log who hands over to it, and its leader may have changed without a line. */
+/**
+ * Returns the last leader, or null if it is not known for sure. A hashicorp/raft follower does not log who hands over
+ * to it, and its leader may have changed without a line.
+ */
 function nameLastLeader(
   { leaderPeriod, end }: Succession,
   { followersLogLeader, logs }: DiagnosisContext,

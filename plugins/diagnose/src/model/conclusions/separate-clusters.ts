@@ -18,7 +18,10 @@ interface Component {
   readonly observationCount: number;
 }
 
-/** Traces and custom formats say themselves where another cluster begins. */
+/**
+ * The log formats whose clusters are separated here. Traces and custom formats say themselves where another cluster
+ * begins.
+ */
 const PRODUCT_FORMATS: readonly LogFileFormat[] = ['etcd', 'hashicorp', 'kafka'];
 
 /** Separates the cluster with the most lines from those whose servers it never mentions, and which never mention its own. */

@@ -146,7 +146,10 @@ export class TraceReplaySimulation extends Simulation<ClusterMember, Disk, WireM
   played: readonly TraceReplayEvent[] = [];
   first: readonly { readonly server: Server; readonly up: boolean }[] = [];
   timing: Pick<ClusterSpec, 'electionTimeout' | 'heartbeatUs'> | null = null;
-  /** Replaying a trace sets no timers, so once any timeout has been drawn, the built-in Raft has taken over. */
+  /**
+   * Whether the built-in Raft has taken over. Replaying a trace sets no timers, so it has once any timeout has been
+   * drawn.
+   */
   private hasRaftTakenOver = this.timers.toTables().timerDraws.some((draws) => draws > 0);
 
   override start(): void {

@@ -157,7 +157,7 @@ class TarExtractor implements ByteSink {
   }
 }
 
-/** These could drive a terminal, or reorder the text around a file name. */
+/** Matches the characters that could drive a terminal, or reorder the text around a file name. */
 const CONTROL_CHARACTERS = /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
 
 /**

@@ -149,7 +149,7 @@ export class ClusterLogReader {
 const LINE_START = /^.{0,200}?\d\d:\d\d:\d\d|^[^"]{0,200}\{"|^-- /;
 /** Matches what a program prints past its logger, without a timestamp. It never continues the line before. */
 const UNDATED_LINE_START = /^\s*(?:==> |panic: |fatal error: )/;
-/** No terminal or mail program wraps at a smaller width. */
+/** The shortest line that may have been wrapped. No terminal or mail program wraps at a smaller width. */
 const MIN_WRAP_WIDTH = 50;
 /** Maximum number of fragments into which one line is assumed to be wrapped. */
 const MAX_FRAGMENTS = 40;

@@ -66,7 +66,10 @@ function showsDiskTrouble({ fact }: LogObservation): boolean {
   return (fact.type === 'slow' && fact.what !== 'apply') || (fact.type === 'stopped' && fact.why === 'diskFull');
 }
 
-/** A starting server may log its term just before the rest of its state. */
+/**
+ * Adds the state that a server has read from disk to its latest fall in term. A starting server may log its term just
+ * before the rest of its state.
+ */
 function addStateOnDisk(falls: TermFall[], by: LogObservation): void {
   const index = falls.findLastIndex(({ server }) => server === by.server);
   const fall = falls[index];

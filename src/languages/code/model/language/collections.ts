@@ -37,7 +37,7 @@ export function countItems(value: Value): number {
 
 const BULKY_TYPES: readonly string[] = ['log', 'message', 'snapshot', 'data'];
 
-/** The budget does not count what is inside these values, so they can be neither compared nor collected. */
+/** Whether the budget does not count what is inside a value. Such a value can be neither compared nor collected. */
 export function isBulky(value: Value): boolean {
   return typeof value === 'object' && value !== null && !isList(value) && BULKY_TYPES.includes(value.type);
 }
@@ -54,7 +54,10 @@ function countNestedItems(value: Value, limit: number): number {
   return count;
 }
 
-/** Without this limit, `x = [x, x]` would double the cost of hashing a state each time that it runs. */
+/**
+ * Returns an item for a collection, or throws if it is bulky or has too many nested items. Without this limit,
+ * `x = [x, x]` would double the cost of hashing a state each time that it runs.
+ */
 export function checkItem(item: Value, limit: number = LIMITS.nestedItems): Value {
   if (isBulky(item) || countNestedItems(item, limit) > limit) throw new CodeError('nestedCollection', { limit });
   return item;
@@ -75,7 +78,7 @@ export function checkKey(key: Value): Value {
 
 export type CollectionType = 'list' | 'tuple' | 'set' | 'table';
 
-/** For a table, keys and values alternate in `items`. */
+/** Builds a collection from its items. For a table, keys and values alternate in `items`. */
 export function buildCollection(type: CollectionType, items: readonly Value[], budget: Budget): Value {
   switch (type) {
     case 'list':
@@ -112,7 +115,10 @@ export function readElement(target: Value, key: Value): Value {
   return item === undefined ? failElement(target, key) : item;
 }
 
-/** The key must have been checked by reading its element, and the item by `checkItem`. */
+/**
+ * Returns a copy of a list or table with one element set. The key must have been checked by reading its element, and
+ * the item by `checkItem`.
+ */
 export function withElement(collection: Value, key: Value, item: Value, budget: Budget): Value {
   if (isList(collection)) {
     budget.spend(collection.length);

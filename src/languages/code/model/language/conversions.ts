@@ -40,7 +40,7 @@ export function asClient(value: Value, name: string): ValueOf<'client'>['tag'] {
   return value.tag;
 }
 
-/** As in Python, a table stands for its keys. */
+/** Returns a collection's items, or throws for any other value. As in Python, a table stands for its keys. */
 export function asList(value: Value, name: string): readonly Value[] {
   const items = getItems(value);
   if (items !== null) return items;

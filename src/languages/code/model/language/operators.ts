@@ -30,7 +30,10 @@ function failOperation(left: Value, operator: string, right: Value): never {
   throw new CodeError('operands', { operation: `${quoteValue(left)} ${operator} ${quoteValue(right)}` });
 }
 
-/** Comparing different kinds, as in `votedFor == -1`, fails instead of being false forever. Anything may be `none`. */
+/**
+ * Implements `==`. Comparing different kinds, as in `votedFor == -1`, fails instead of being false forever. Anything
+ * may be `none`.
+ */
 export function isEqual(left: Value, right: Value): boolean {
   if (left === right) return true;
   if (left === null || right === null) return false;
@@ -196,7 +199,7 @@ export function readField(target: Value, name: string): Value {
   throw new CodeError('noField', { value: quoteValue(target), name });
 }
 
-/** Edited code has no reads, so `FIELD_NAMES` lacks these. */
+/** Returns a field of a read. Edited code has no reads, so `FIELD_NAMES` lacks these fields. */
 function findFieldOfRead({ asker, tag, mode, leader, term }: ReadValue, name: string): Value | undefined {
   switch (name) {
     case 'sender':

@@ -88,7 +88,7 @@ export function toOptionalHost(address: Address | null): HostValue | null {
 
 const hostIds: string[] = [];
 
-/** The key must satisfy `isKey`. */
+/** Returns the primitive that identifies a key, which must satisfy `isKey`. */
 function getKeyId(key: Value): KeyId {
   if (typeof key === 'number') return key;
   if (typeof key !== 'object' || key === null) return String(key);

@@ -41,7 +41,10 @@ export type NoPath =
 /** The paths of an event's inputs, in order. Empty if no server handled any. */
 export type EventPath = { readonly handlers: readonly HandlerPath[] } | NoPath;
 
-/** A recording was made by another program, and a path would give a hidden rule away. */
+/**
+ * Whether a run's events can have paths through the code. A recording was made by another program, and a path would
+ * give a hidden rule away.
+ */
 export function canHavePaths(spec: ClusterSpec): boolean {
   return spec.recorded === undefined && !isSmallProtocol(spec) && spec.secret !== true;
 }

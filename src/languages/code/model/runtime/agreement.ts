@@ -37,7 +37,10 @@ export function findDisagreement(turn: ServerTurn, disk: ServerDisk | null, expe
   return hasSameWrite(turn, disk, expected) ? null : 'disk';
 }
 
-/** If a voter refuses and later grants its vote, the listing's `answered` contains it twice and the engine's once. */
+/**
+ * Removes duplicates from a list. If a voter refuses and later grants its vote, the listing's `answered` contains it
+ * twice and the engine's once.
+ */
 function withoutRepeats(value: Value): Value {
   return isList(value) ? [...new Set(value)] : value;
 }
@@ -54,7 +57,10 @@ function isSame(own: Value, expected: Value, me: Value): boolean {
   return keys.every((key) => key === me || isDeepEqual(readTable(own, key), readTable(expected, key)));
 }
 
-/** Logs change only at their end, so the comparison starts where the first of the two has changed. */
+/**
+ * Whether a program's log equals the engine's. Logs change only at their end, so the comparison starts where the first
+ * of the two has changed.
+ */
 function hasSameLog({ log, raft, replacedFrom }: ServerTurn, expected: Log): boolean {
   if (log === expected) return true;
   if (log.baseIndex !== expected.baseIndex || log.lastIndex !== expected.lastIndex) return false;
@@ -84,7 +90,10 @@ function hasSameReadResult(own: WireMessage | undefined, expected: WireMessage):
   return own?.type === 'ClientResponse' && own.status === 'ok' && isDeepEqual(own.result, expected.result);
 }
 
-/** Only the last order to a timer counts, and one random timeout is as good as another. */
+/**
+ * Whether a program has left a timer as the engine did. Only the last order to a timer counts, and one random timeout
+ * is as good as another.
+ */
 function hasSameTimer({ timers, drawnUs, task }: ServerTurn, { effects }: ServerOutcome, timer: number): boolean {
   const own = timers.findLast((effect) => effect.timer === timer);
   const expected = effects.findLast((effect) => 'timer' in effect && effect.timer === timer);
@@ -95,7 +104,7 @@ function hasSameTimer({ timers, drawnUs, task }: ServerTurn, { effects }: Server
   return own.delayUs === (drawsOnce ? task.getTimeoutUs(1) : drawnUs.at(-1));
 }
 
-/** The engine writes every change of the persistent state, so the program must have written its final values. */
+/** Whether a program has written the final values of the persistent state, as the engine does on every change. */
 function hasSameWrite(turn: ServerTurn, disk: ServerDisk | null, { state }: ServerOutcome): boolean {
   const { currentTerm, votedFor, log, snapshot } = disk ?? turn.raft;
   const hasLog = log === turn.log || log.lastIndex + turn.log.lastIndex === 0;

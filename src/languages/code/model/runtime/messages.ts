@@ -277,7 +277,10 @@ function packHint(hint: Value): ConflictHint {
   return { term, index };
 }
 
-/** A plain `ok` has no result from the state machine, and claims that the entry at `okIndex` is applied. */
+/**
+ * Builds the response to a client from a program's answer. A plain `ok` has no result from the state machine, and
+ * claims that the entry at `okIndex` is applied.
+ */
 export function packResponse(request: number, answer: Value, log: Log, okIndex: number): ClientResponse {
   const type = 'ClientResponse';
   if (answer === 'unknown' || answer === 'refused') return { type, request, status: answer };

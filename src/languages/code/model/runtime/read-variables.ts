@@ -21,7 +21,10 @@ export function toReadVariables(raft: Server, listing: Listing): Map<string, Val
   ]);
 }
 
-/** Only a leader has rounds. For another server, these are the first values. */
+/**
+ * Returns the program's variables for rounds of heartbeats. Only a leader has rounds. For another server, these are the
+ * first values.
+ */
 export function toRoundVariables(raft: Server, { readSwitches }: Listing): Map<string, Value> {
   const variables = new Map<string, Value>();
   const rounds = raft.role === 'leader' ? raft.rounds : NO_ROUNDS;

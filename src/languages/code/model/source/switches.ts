@@ -171,7 +171,7 @@ export type ListedSwitch = keyof typeof SWITCH_PATCHES;
 
 export const LISTED_SWITCHES = Object.keys(SWITCH_PATCHES) as readonly ListedSwitch[];
 
-/** These have lines only so that their events have paths. */
+/** The switches that have lines only so that their events have paths. */
 const UNEDITABLE_SWITCHES: readonly ListedSwitch[] = ['stickiness', 'pipelining', ...READ_SWITCHES];
 
 export const EDITABLE_SWITCHES = LISTED_SWITCHES.filter((name) => !UNEDITABLE_SWITCHES.includes(name));

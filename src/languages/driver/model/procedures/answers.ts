@@ -26,7 +26,7 @@ export function answerClientQuestion(driver: ScriptDriver, question: Instruction
   }
 }
 
-/** The driver's run has no monitor, whose facts an outcome is read from. */
+/** Replays the driver's run as a timeline. The run itself has no monitor, whose facts an outcome is read from. */
 function replay({ engine, actions, run }: ScriptDriver): Timeline {
   const placed = actions.map((action, position) => ({ place: { afterStep: position }, action }));
   const timeline = Timeline.of({ ...engine.spec, actions: placed });

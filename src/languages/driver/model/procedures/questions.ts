@@ -184,7 +184,10 @@ function* answerCommittedEntries(driver: ScriptDriver): Job {
   driver.remarks.push({ key: 'committedEntries', committedIndex, possibleIndex });
 }
 
-/** The search for endings tells entries apart by index and term, so it cannot judge this one. */
+/**
+ * Returns the fate of an entry that shares its index and term with another. The search for endings tells entries apart
+ * by those, so it cannot judge this one.
+ */
 function getNamesakeFate(driver: ScriptDriver, survey: LogSurvey, known: KnownEntry): EntryFate {
   const holders = driver.servers.filter((server) => driver.entries.isStoredOn(driver.state(server), known));
   const entry = { ...findEntryCopies(driver.moment(), known), label: formatEntry(known), holders };

@@ -24,7 +24,7 @@ import { isInNewerTerm, listLeaders, listListeners, listReachableFollowers } fro
  * it uses free runs: copies of the cluster that run on their own timers, from before the line and from after it.
  */
 
-/** Long enough for a leader to lose its quorum, and for a server to time out twice. */
+/** Free runs last long enough for a leader to lose its quorum, and for a server to time out twice. */
 const FREE_RUN_OPTIONS = { quietTimeouts: 3, releasesDelayed: false };
 
 /** Records who starts elections in a free run, and which leaders lose their role. */
@@ -86,7 +86,7 @@ function copyWithoutVoteRequests(driver: ScriptDriver): ScriptDriver {
   return copy;
 }
 
-/** `before` is a copy of the driver from before the line. */
+/** Returns remarks on how the cluster has settled in a line. `before` is a copy of the driver from before the line. */
 export function* reportSettling(before: ScriptDriver, driver: ScriptDriver): Job<Remark[]> {
   const remarks = listLeaders(driver).flatMap((leader) => describeLeader(driver, leader));
 

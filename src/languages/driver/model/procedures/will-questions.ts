@@ -167,7 +167,10 @@ function explainAssumptions(driver: ScriptDriver): Remark[] {
   return remarks;
 }
 
-/** A quiet run can still have a candidate whose term rises towards the one that is asked about. */
+/**
+ * Whether a free run can reach no further goal. A quiet one can still have a candidate whose term rises towards the one
+ * that is asked about.
+ */
 function isFinal({ observer, run, ending }: FreeRun<GoalObserver>): boolean {
   const candidates = listRaftStates(run.world()).filter(({ role }) => role === 'candidate');
   const isAhead = ({ term }: Goal): boolean => candidates.some(({ currentTerm }) => currentTerm < (term ?? 0));
@@ -303,7 +306,10 @@ function onRoleChange(server: ServerId, matches: (change: RoleChange, run: Clust
   };
 }
 
-/** "Will A be leader?" asks whether a leader stays the newest one, and "will A win?" whether it is elected. */
+/**
+ * Returns the goal for a question about an election. "Will A be leader?" asks whether a leader stays the newest one,
+ * and "will A win?" whether it is elected.
+ */
 function createElectionGoal(start: ScriptDriver, { server, term, readsAsState }: Instruction<'elect'>): Goal {
   const goal = onRoleChange(server, (change) => change.to === 'leader' && change.term === (term ?? change.term));
   const state = start.serverAt(server);
@@ -380,7 +386,7 @@ function createInstallationGoal(recipient: ServerId, sender: ServerId | null): G
   return onEvent(recipient, (fact, run) => fact.type === 'SnapshotInstalled' && isFrom(run, sender));
 }
 
-/** Without named recipients, any one will do. */
+/** Returns the goals that a server's request is delivered. Without named recipients, any one will do. */
 function listDeliveryGoals(
   { server, others }: Instruction<'requestVotes' | 'heartbeat'>,
   type: WireMessage['type'],

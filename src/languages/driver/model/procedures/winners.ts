@@ -37,13 +37,19 @@ function playTrialElection(trial: ScriptDriver, server: ServerId): readonly Rema
   }
 }
 
-/** A line can fire any timer, but a broken rule can leave a server with one that never runs again. */
+/**
+ * Whether a server can time out. A line can fire any timer, but a broken rule can leave a server with one that never
+ * runs again.
+ */
 function canTimeOut(driver: ScriptDriver, server: ServerId): boolean {
   if (!driver.isRunning(server) || driver.state(server).role !== 'candidate') return true;
   return driver.isTimerSet(server, ELECTION_TIMER);
 }
 
-/** Under a broken rule, an election can fail only because of the previous one, or because a refusal arrives first. */
+/**
+ * How many further elections a server gets under a broken rule. One can then fail only because of the previous one, or
+ * because a refusal arrives first.
+ */
 const RETRIES_WITH_BROKEN_RULE = 2;
 
 /** Plays an election and up to `retries` more. Returns null if the server wins one, or else why it lost the first. */
@@ -129,7 +135,10 @@ function describeDefeat(driver: ScriptDriver, server: ServerId, defeat: readonly
   return [{ key: 'cannotWin', others: [server] }, ...defeat, ...rules];
 }
 
-/** The trials of delayed messages are not charged to the questions, so their size is limited. */
+/**
+ * The most delayed messages that are tried. These trials are not charged to the questions, so they need a limit of
+ * their own.
+ */
 const MAX_TRIED_DELAYED = 16;
 
 /** For a server that loses as things stand, names the senders of the delayed messages with which it would win. */

@@ -13,11 +13,11 @@ const IN_LOG = '[in (its|their) log] [yet|anymore]';
 const GONE = '(lost|overwritten|gone|discarded)';
 const WHO = '(who|which (server|node))';
 const WHAT_IS = "(what be|what's|show)";
-/** "A's", or "A." as in a condition. */
+/** The pattern for a server as an owner: "A's", or "A." as in a condition. */
 const OWNER = '{server} [~.]';
 const CURRENT_TERM = '([current] term|~currentterm|~current_term)';
 const WIN_NEXT = '(win [[an] [next] election]|become [next|new] leader|(be|get) elected [leader])';
-/** "Will A still be leader?" is not about an election. */
+/** The pattern for becoming leader. It has no "still", since "Will A still be leader?" is not about an election. */
 const BE_NEXT_LEADER = 'be [next|new] leader';
 const CLIENT = '(client|c1)';
 const ABOUT = '[(~about|for|to) {entries}]';

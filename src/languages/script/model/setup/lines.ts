@@ -64,7 +64,10 @@ const LOG_PATTERNS = [
   String.raw`${OWNER} *[,;|] *(?<value>\d[\d ,;|]*\.\d[\d .,;|]*)`,
 ].map((pattern) => new RegExp(String.raw`^(?!(?:partition|split|expect|assert|check)\b)${pattern}$`, 'iu'));
 
-/** pandas writes 4 as "4.0" in a column with an empty cell. "4.000" may mean four thousand, and is left alone. */
+/**
+ * Matches a number with a zero fraction, as pandas writes 4 as "4.0" in a column with an empty cell. "4.000" may mean
+ * four thousand, and is left alone.
+ */
 const ZERO_FRACTION = /(?<![\w.])(\d+)\.00?(?![\w.])/g;
 
 export const EMPTY_CELL = /^(?:[-–—−∅_]+|empty|none|null|nil)$/i;

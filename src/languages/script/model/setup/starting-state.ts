@@ -12,7 +12,7 @@ import { inferEarlierEntries } from './index-row.ts';
 import { EMPTY_CELL, findColumn, type SetupLine, splitItems } from './lines.ts';
 import { hasEmptyTabCell } from './table-shapes.ts';
 
-/** Slides write term 2 as "T2". */
+/** Matches the T with which slides write term 2 as "T2". */
 const TERM_PREFIX = /\bt(?=\d)/gi;
 
 type Logs = readonly LogEntryTerms[];
@@ -73,7 +73,10 @@ export function readStartingState(
   return { logs, leader, committed };
 }
 
-/** "A: 112" beside "B: 11" has three entries, and not one of term 112. */
+/**
+ * Whether the logs are written as one digit for each entry, without spaces. "A: 112" beside "B: 11" has three entries,
+ * and not one of term 112.
+ */
 function areDigitsJoined(logs: readonly SetupLine[]): boolean {
   const values = logs.map(({ value }) => value).filter((value) => /\d/.test(value));
   const isRising = (value: string): boolean => /^[1-9]+$/.test(value) && value === value.split('').sort().join('');
@@ -118,7 +121,9 @@ function parseLog(line: SetupLine): LogEntryTerms {
   return terms.map(Number);
 }
 
-/** A `leader:` line can add the term to a log that is labelled as the leader's. */
+/**
+ * Reads the leader of the starting state. A `leader:` line can add the term to a log that is labelled as the leader's.
+ */
 function readLeader(
   setup: readonly SetupLine[],
   members: readonly string[],

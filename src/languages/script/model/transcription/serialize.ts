@@ -7,7 +7,10 @@ import { playsAll } from '#languages/driver/model/procedures/advice.ts';
 import type { ClientAnswers } from './client-answers.ts';
 import type { Move } from './moves.ts';
 
-/** Only moves this close to each other can overlap in a way that matters. */
+/**
+ * How many pending moves are candidates at a time. Only moves this close to each other can overlap in a way that
+ * matters.
+ */
 const WINDOW = 40;
 
 /** Plays instructions in a copy of the driver. Null if Raft refuses one, or it makes no sense at this moment. */

@@ -42,7 +42,7 @@ export interface WrittenRun {
   readonly differences: readonly RunDifference[];
 }
 
-/** Beyond this, reading a run takes more than a few seconds. */
+/** The longest run that is written as a script. Beyond this, reading it takes more than a few seconds. */
 const MAX_STEPS = 50_000;
 
 /**
@@ -207,7 +207,10 @@ function hasSameOutcome(run: Timeline, lastStep: number, script: Timeline): bool
   return areLogsEqual && summarizeSafety(run, lastStep) === summarizeSafety(script, script.steps);
 }
 
-/** Starting logs have only terms, so the commands of their entries are not compared. */
+/**
+ * Whether two logs have the same entries. Starting logs have only terms, so the commands of their entries are not
+ * compared.
+ */
 function isSameLog(log: Log, other: Log, initial: readonly { readonly log: Log }[]): boolean {
   if (log.lastIndex !== other.lastIndex || log.lastTerm !== other.lastTerm) return false;
 

@@ -105,7 +105,10 @@ function keepsMeaningWhenWritten(instruction: Instruction): instruction is Instr
 
 type Transfer = Instruction<'replicate' | 'heartbeat' | 'sendSnapshot'>;
 
-/** The other followers come first. `change` gets the transfer to the peer alone. */
+/**
+ * Returns a rewrite that gives the transfer to the peer an instruction of its own, which `change` gets. The other
+ * followers come first.
+ */
 export function splitTransfer(exchange: Exchange, change: (transfer: Transfer) => PlannedInstruction | null): Rewrite {
   const { after, others, peer } = exchange;
   const split: Rewrite = (instruction) => {
@@ -152,8 +155,8 @@ export function referToEntry({ log }: Server, index: number): EntryReference {
 }
 
 /**
- * The peer comes first, with the instruction `changed`. Returns two rewrites: in the first the candidate wins with the
- * other voters, and in the second it only asks them.
+ * Splits an election so that the peer comes first, with the instruction `changed`. Returns two rewrites: in the first
+ * the candidate wins with the other voters, and in the second it only asks them.
  */
 export function splitElection(exchange: Exchange, changed: PlannedInstruction): Rewrite[] {
   const { envelope, after, peer, others, voters } = exchange;

@@ -44,7 +44,10 @@ export function writeActions(actions: readonly ClusterAction[], { writtenNames, 
   return instructions.map((instruction) => formatLine([instruction], name)).join('\n');
 }
 
-/** Lines cut the connections of one server, and restore those of one server or all. */
+/**
+ * Returns the instruction for cutting or healing links, or null. Lines cut the connections of one server, and restore
+ * those of one server or all.
+ */
 function toLinkInstruction(actions: readonly ClusterAction[], world: World): PlannedInstruction | null {
   const isCutting = actions[0]?.do === 'cut';
   const links = actions.flatMap((action) =>
@@ -107,7 +110,10 @@ function toInstruction(action: ClusterAction, world: World): PlannedInstruction 
   }
 }
 
-/** A vote request that no line has answered is still in flight, so a new line can say what becomes of it. */
+/**
+ * Returns the instruction for a fault of a vote request, or null. One that no line has answered is still in flight, so
+ * a new line can say what becomes of it.
+ */
 function toVoteRequestInstruction(ref: MessageRef, fault: NetworkFault, world: World): PlannedInstruction | null {
   const envelope = messagesInFlight(world).find((other) => isSameMessage(other, ref));
   const type = envelope?.message.type;
@@ -119,7 +125,10 @@ function toVoteRequestInstruction(ref: MessageRef, fault: NetworkFault, world: W
   return isOpen ? toVoteInstruction(envelope, toFate('request', fault)) : null;
 }
 
-/** A line can only name the oldest of the delayed messages between two servers. */
+/**
+ * Returns the instruction that lets a delayed message arrive, or null. A line can only name the oldest of those between
+ * two servers.
+ */
 function toArrivalInstruction(ref: MessageRef, world: World): PlannedInstruction | null {
   const { from } = ref;
   const to = isClient(ref.to) ? null : ref.to;
