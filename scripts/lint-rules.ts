@@ -189,7 +189,10 @@ const exact: Rule = {
   },
 };
 
-/** A guess from the syntax, since these rules have no types. The page's texts are members of tables. */
+/**
+ * Whether an expression seems to be a text. This is a guess from the syntax, since these rules have no types. The
+ * page's texts are members of tables.
+ */
 function looksLikeText(node: Expression): boolean {
   if (node.type === 'ConditionalExpression') return looksLikeText(node.consequent) || looksLikeText(node.alternate);
   if (node.type === 'LogicalExpression') return looksLikeText(node.right);

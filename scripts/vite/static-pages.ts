@@ -31,7 +31,10 @@ interface Assets {
   readonly styles: string;
 }
 
-/** An address with a link of the app after its `#` shows the page only to link previews, and people go on to the app. */
+/**
+ * Returns the script that sets the theme, and sends people on to the app if the address has a link of the app after its
+ * `#`. Only link previews then see the page.
+ */
 function buildInlineScript(root: string): string {
   return `(function () {
   if (location.hash.slice(0, 2) === '#/') location.replace('${root}' + location.hash);

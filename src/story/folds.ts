@@ -38,7 +38,7 @@ const NOTHING = [0, 0] as const;
 const MIN_FOLDED_ROWS = 2;
 /** A summary must replace enough rows to be worth the detail that it hides. */
 const MIN_SUMMARIZED_ROWS = 6;
-/** The first rows of a routine show how it goes. */
+/** How many rows of a routine stay unfolded, to show how it goes. */
 const ROUTINE_EXAMPLE_ROWS = 2;
 /**
  * How many routine rows of a small protocol stay unfolded. Every row may be the point there, so only a long stretch

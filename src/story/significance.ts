@@ -79,7 +79,7 @@ export function isCommitRefused(step: StoryStep): boolean {
   return findFact(step, 'MatchAdvanced') !== undefined && stored === majorityOf(voters);
 }
 
-/** A server receives a client's request, or answers one. */
+/** Whether a server receives a client's request, or answers one. */
 function involvesClient({ transit, sent, after }: StoryStep): boolean {
   if (getRaftState(after) === null) return false;
   return (transit !== null && isClient(transit.envelope.from)) || sent.some(({ to }) => isClient(to));

@@ -212,7 +212,10 @@ export class StepReader {
   }
 }
 
-/** A crash also discards the forced decisions, without making them. A lasting one stays, so the step is replayed. */
+/**
+ * Whether a step makes a forced decision. A crash also discards the forced decisions, without making them. A lasting
+ * one stays, so the step is replayed.
+ */
 function usesForcedDecision(timeline: Timeline, { step, before, after }: ClusterStep): boolean {
   if (before?.state.kind !== 'server' || after?.state.kind !== 'server' || !after.up) return false;
   const { forced = [] } = before.state;

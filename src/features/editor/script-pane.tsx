@@ -46,7 +46,10 @@ function getLastRevealedLine(state: AppState): number {
 /** A mistake in the line that is being typed shows only after a pause this long. */
 const TYPING_PAUSE_MS = 1500;
 
-/** A script that arrives with a scenario is not compiled yet. A long one shows once it is. */
+/**
+ * Shows the script editor once its text is compiled. A script that arrives with a scenario is not compiled yet, and a
+ * long one takes a while.
+ */
 export default function ScriptPane({ text }: { readonly text: string }) {
   const language = useAppState((state) => state.language);
   const [, rerender] = useReducer((count: number) => count + 1, 0);

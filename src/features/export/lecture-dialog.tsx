@@ -295,7 +295,10 @@ async function buildCourseLinks(lecture: Lecture): Promise<CourseLinks> {
   return { hash: await buildLinkHash(lecture, 'students'), embeds };
 }
 
-/** The link includes the current language unless that is English. A whole scene of the library gets its short link. */
+/**
+ * Returns the hash of a lecture's link, which includes the current language unless that is English. A whole scene of
+ * the library gets its short link.
+ */
 async function buildLinkHash(lecture: Lecture, purpose: LinkPurpose, options: LinkViewOptions = {}): Promise<string> {
   const { language } = appStore.getState();
   const view = language === 'en' ? options : { ...options, language };

@@ -59,7 +59,7 @@ function createFaultsCommand(context: CommandContext): UiCommand {
   return createCommand('randomFaults', labels.letFaultsHappen, run, { reasonIfNot, contextMenu: 'full' });
 }
 
-/** A reload brings a what-if of random faults back without the code that ends it. */
+/** Loads the code that ends a what-if of random faults, since a reload brings such a what-if back without it. */
 function useRandomFaultsCode(): void {
   const isNeeded = useAppState((state) => getCurrentBranch(state).faultOutcome !== undefined);
   useEffect(() => {

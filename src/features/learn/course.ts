@@ -44,7 +44,7 @@ function markPassed(step: CourseStep): void {
 const listProviders = () => getFeatures().flatMap(({ getCourseSteps }) => getCourseSteps?.() ?? []);
 export const findProvider = (kind: CourseStepKind) => listProviders().find((provider) => provider.kind === kind);
 
-/** A sequel opens as a scene, and is listed with the scenes. */
+/** Returns the kind that a step is treated as. A sequel opens as a scene, and is listed with the scenes. */
 export const getBaseKind = (kind: CourseStepKind) => (kind === 'sequel' ? 'scene' : kind);
 
 /** Returns the steps in order, without those that no feature can open, such as the article in the single file. */
@@ -125,7 +125,7 @@ export const getCourseFollowUp: NonNullable<Feature['followUp']> = (state) => {
   return { label: next.kind === 'task' ? toTask : toRule, open };
 };
 
-/** The first scene begins by explaining the status line, which is on every screen of the course. */
+/** Explains the status line at the start of the first scene, since it is on every screen of the course. */
 export const getCourseHeadline: NonNullable<Feature['headline']> = (state) => {
   const [current] = state.cursor.atUs === 0 && !state.playing ? getCurrentAndNextStep(state) : [];
   const isFirstScene = current?.kind === 'scene' && current.chapterNumber === 1;

@@ -47,7 +47,10 @@ function mergePlaylists(stored: Playlist, copy: Playlist): Playlist {
     .filter(({ own, slide }, index) => index < MAX_PLAYLIST_LENGTH || (own ?? slide) !== undefined);
 }
 
-/** The playlist's lecture follows it until the user changes that lecture. A later playlist then becomes another one. */
+/**
+ * Turns the stored playlist into a lecture, which follows it until the user changes that lecture. A later playlist then
+ * becomes another one.
+ */
 function adoptPlaylist(): void {
   const list = storedPlaylist.get();
   const playlist = hash64(formatPlaylist(list));

@@ -237,7 +237,10 @@ function addOpenScript(): void {
   addRun(toScenarioWithActions(state.scenario, currentTimeline(state)));
 }
 
-/** A script that is edited in a lecture saves itself. A phone's editor has no line to spare. */
+/**
+ * Adds the script to a lecture. It is absent for a script that is edited in a lecture, which saves itself, and on a
+ * phone, whose editor has no line to spare.
+ */
 function AddScriptButton() {
   const { addToLecture } = useFeatureTexts(getLectureLabels);
   const isOffered = useAppState(

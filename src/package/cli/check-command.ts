@@ -76,7 +76,7 @@ const EXPECTED_SEEDS = '--seeds: expected A..B with A <= B <= 4294967295, such a
 
 export const MISSING_SEEDS = `${EXPECTED_SEEDS}, found nothing; it is optional only for a link to a task, or for submissions to grade`;
 
-/** The lab that the links belong to knows which steps there are. */
+/** Parses `--step` as a plain number. The lab that the links belong to knows which steps there are. */
 export function parseDueStep(text: string | undefined): number | null {
   if (text === undefined) return null;
   if (/^[1-9]\d{0,2}$/.test(text)) return Number(text);

@@ -48,7 +48,10 @@ export function applySettings(
   });
 }
 
-/** A starting state that does not fit another number of servers has many problems, of which one is enough. */
+/**
+ * Words the problems that keep changed settings from being applied. A starting state that does not fit another number
+ * of servers has many problems, of which one is enough.
+ */
 function describeProblems(problems: readonly ScenarioProblem[], before: Scenario, after: Scenario): string[] {
   const { startDoesNotFit, stopDoesNotFit } = getTexts(appStore.getState().language).branches.variant;
   const misfitStops = problems.flatMap(({ path, message }) => {

@@ -59,7 +59,10 @@ export function navigateByArrowKey(direction: 1 | -1): void {
   else withScriptRuntime(() => stepByStopOrRow(direction));
 }
 
-/** A clicker that went on into the heartbeats would never get back to the slides around an embedded scene. */
+/**
+ * Moves forward like the right arrow key, but not past the end of an embedded scene. A clicker that went on into the
+ * heartbeats would never get back to the slides around it.
+ */
 export function advanceByKey(): void {
   const state = appStore.getState();
   const hasEmbedEnded = isEmbedded(state) && !state.playing && getArrowUnit() === 'stops' && isAtSceneEnd(state);

@@ -17,7 +17,10 @@ export function listServers({ world }: CommandContext): ClusterHost[] {
   return world.hosts.filter(({ address }) => !isClient(address));
 }
 
-/** A server that was shut down and removed has not crashed, and nothing offers to restart it. */
+/**
+ * Returns the crashed servers, without those that were shut down and removed. Those have not crashed, and nothing
+ * offers to restart them.
+ */
 export function listCrashedMembers(world: World): ClusterHost[] {
   return world.hosts.filter(({ address, up }) => !up && !listRemovedServers(world).includes(address));
 }

@@ -258,7 +258,10 @@ function createRemoveServerCommand(context: CommandContext): UiCommand {
   return voters.length < 2 ? { ...command, reasonIfNot: why.alone } : command;
 }
 
-/** A leader refuses a change until the last one is committed. */
+/**
+ * Returns why the members cannot be changed at the moment, or null. A leader refuses a change until the last one is
+ * committed.
+ */
 function getChangeBlockedReason(context: CommandContext): string | null {
   const leader = findCurrentLeader(context.world)?.raft;
   const isChanging = leader !== undefined && leader.configurationIndex > leader.commitIndex;

@@ -14,7 +14,10 @@ import { generatePageCommands } from './page-commands.ts';
 
 const lastKey = pageState(() => ({ hasEndedPresentation: false }));
 
-/** A clicker's start button sends F5 and Esc in turn. F5 goes to full screen, and never reloads in front of a class. */
+/**
+ * Handles F5, which starts the presentation or goes to full screen, and never reloads in front of a class. A clicker's
+ * start button sends F5 and Esc in turn.
+ */
 function pressStartButton(): void {
   const state = appStore.getState();
   if (!isPresentationMode(state)) startPresenting('presentation');

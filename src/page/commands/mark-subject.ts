@@ -57,7 +57,10 @@ export function findHistorySubject(mark: DrawnMark, state: AppState): ServerFiel
   return isSentByClient({ index, term }, state) ? null : { index, term, server };
 }
 
-/** An entry that the run began with has no request, and a recording does not say whose an entry is. */
+/**
+ * Whether an entry comes from a client's request in this run. An entry that the run began with has no request, and a
+ * recording does not say whose an entry is.
+ */
 function isSentByClient({ index, term }: EntryCopy, state: AppState): boolean {
   const timeline = currentTimeline(state);
   const isHeldAt = (step: number): boolean =>

@@ -142,7 +142,9 @@ function raftCommands(context: CommandContext): readonly UiCommand[] {
   );
 }
 
-/** The main menu leads to *More* only where the action bar has no space for its button. */
+/**
+ * Returns the command that opens *More*. The main menu has it only where the action bar has no space for its button.
+ */
 function createMoreCommand({ store, texts, item, why }: CommandContext): UiCommand {
   const isRaft = !isSmallProtocol(store.scenario);
   const lacksButton = isRaft && store.route === null && !getLayout(store).hasImproviseButton;

@@ -477,7 +477,10 @@ function Axis({ geometry }: { readonly geometry: SpaceTimeGeometry }) {
   );
 }
 
-/** A click on a line opens the card of its message, and one in an area is a click on the background. */
+/**
+ * The marks that get no card of their own. A click on a line opens the card of its message, and one in an area is a
+ * click on the background.
+ */
 const MARKS_WITHOUT_CARD: readonly MarkKind[] = [
   'messageLine',
   'voteLine',

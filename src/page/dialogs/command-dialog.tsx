@@ -123,7 +123,7 @@ function sendCommand(action: ClusterAction, perSecond: number): void {
   changeRunAtCursor(() => appStore.getState().repeat(action, times));
 }
 
-/** A what-if of a long run reaches the cursor's moment in time slices. */
+/** Calls back once a what-if has reached the cursor's moment, which in a long run it does in time slices. */
 function afterReplay(callback: () => void): void {
   const { progress, branchId } = appStore.getState();
   if (progress === null) return callback();

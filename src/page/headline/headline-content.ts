@@ -101,7 +101,7 @@ export function buildHeadline(state: AppStore, context: PageTextContext, paced: 
   );
 }
 
-/** An offer belongs to the texts that are replaced. */
+/** Replaces the headline's texts, and drops its offer, which belongs to the old ones. */
 function replaceTexts(content: HeadlineContent, changes: Partial<HeadlineContent> | null | undefined): HeadlineContent {
   const { offer: _, isBelowOptional: __, ...rest } = content;
   return changes === undefined || changes === null ? content : { ...rest, ...changes };
@@ -210,7 +210,10 @@ export function describeHomeworkResult(score: HomeworkScore, { quiz, betweenSent
   return { kind: 'result', tag: homework.result, main: homework.score(score.right.length, count), below };
 }
 
-/** The scenes of the library introduce their broken rules themselves, sometimes only after a question. */
+/**
+ * Adds the warning that the run is not Raft to its opening. The scenes of the library get none: they introduce their
+ * broken rules themselves, sometimes only after a question.
+ */
 function withBrokenRules(opening: HeadlineContent, state: AppStore, { texts }: PageTextContext): HeadlineContent {
   if (state.source.kind === 'scene') return opening;
   const notRaft = listNotRaftReasons(state.scenario, currentTimeline(state), 0, texts, true);
@@ -220,7 +223,7 @@ function withBrokenRules(opening: HeadlineContent, state: AppStore, { texts }: P
   return { ...opening, below: sentences.filter(Boolean).join(texts.betweenSentences) };
 }
 
-/** A scene opens with the question that its summary begins with, if it has one. */
+/** Returns a scene's opening headline: the question that its summary begins with, if it has one. */
 function describeOpening(state: AppStore, { localize, texts, name }: PageTextContext): HeadlineContent {
   const { title = texts.topbar.untitled, about = '' } = state.scenario;
   const [, question, summary = ''] = /^([^.。?？]+[?？])?\s*(.*)$/s.exec(localize(about)) ?? [];
@@ -344,7 +347,10 @@ function describeFreePlay(state: AppStore, context: PageTextContext, moment: Tim
   return { kind: 'row', ...common, main: fact.main, below: join(below, recorded), isBelowOptional: !isNews };
 }
 
-/** A fact's reason stands below it, unless it has none, or only the usual one while the situation is news. */
+/**
+ * Chooses the line below a fact. That is its reason, unless it has none, or only the usual one while the situation is
+ * news.
+ */
 function chooseLineBelow(
   { kind, reason, isReasonUsual = false }: FactText,
   situation: string,

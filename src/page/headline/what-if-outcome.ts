@@ -90,7 +90,10 @@ function listSentences(state: AppState, original: Branch, context: StoryTextCont
   ];
 }
 
-/** A what-if from a link names them in its list of changes instead. */
+/**
+ * Returns the sentence about a what-if's inherited cuts, if any. One from a link names them in its list of changes
+ * instead.
+ */
 function listInheritedCuts(state: AppState, original: Branch, context: StoryTextContext): string[] {
   if (findReceivedOriginal(state) !== null) return [];
 

@@ -20,7 +20,10 @@ function isPressAt(svg: SVGSVGElement, { target, pointerType, clientX: x, client
   return distance <= OUTER_MARGIN_PX && (!isWithin || target.contains(svg));
 }
 
-/** A drop changes the layout, which replaces the watcher before the click that ends the drag arrives. */
+/**
+ * Whether to swallow the click that ends a drag. This is page state, because a drop changes the layout, which replaces
+ * the watcher before that click arrives.
+ */
 const nextClick = pageState(() => ({ isSwallowed: false }));
 
 /** What a press does if it becomes a drag. */

@@ -32,7 +32,10 @@ function listCellChanges(before: LogsDrawing, after: LogsDrawing): CellChange[] 
   });
 }
 
-/** An appended entry grows in its cell, and an erased one falls out. Going backwards, they shrink and rise again. */
+/**
+ * Animates the cells that have changed. An appended entry grows in its cell, and an erased one falls out. Going
+ * backwards, they shrink and rise again.
+ */
 export function easeCells(
   container: Element,
   before: LogsDrawing,

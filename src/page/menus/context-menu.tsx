@@ -238,7 +238,10 @@ function useMenuFocus(
   return menu;
 }
 
-/** A message that has arrived shows the card of its event, in place of a sentence about its arrow. */
+/**
+ * The heading of a mark's card. A message that has arrived shows the card of its event, in place of a sentence about
+ * its arrow.
+ */
 function MarkOrArrival({
   id,
   mark,

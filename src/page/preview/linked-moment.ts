@@ -45,7 +45,7 @@ function isFreePlay(scenario: Scenario): boolean {
   return isPlain && getStops(scenario).length === 0 && !isSmallProtocol(scenario);
 }
 
-/** A what-if has the layout of the run that it has left. */
+/** Whether the run that a link's what-if has left, if any, is free play. A what-if has the layout of that run. */
 function hasFreePlayOriginal({ original }: RunLink): boolean {
   if (original === undefined) return true;
   if (original === 'damaged' || 'scene' in original.run) return false;

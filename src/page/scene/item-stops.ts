@@ -21,7 +21,7 @@ export interface SceneStops {
 
 const loadedStops = pageState(() => new Map<string, SceneStops>());
 
-/** The sentences of a script depend on the language. */
+/** Returns a scene's cache key. It includes the language, on which the sentences of a script depend. */
 function getCacheKey(ref: SceneRef): string {
   return JSON.stringify([appStore.getState().language, ref.own?.scenario ?? formatSceneRef(ref)]);
 }
@@ -33,7 +33,7 @@ export function peekSceneStops(ref: SceneRef): SceneStops | null {
   return loadedStops().get(getCacheKey(ref)) ?? null;
 }
 
-/** A scene that cannot be opened has no stops. Opening it says why. */
+/** Loads a scene's stops. One that cannot be opened has none, and opening it says why. */
 export async function loadSceneStops(ref: SceneRef): Promise<SceneStops> {
   const known = peekSceneStops(ref);
   if (known !== null) return known;

@@ -65,7 +65,10 @@ export function goToAdjacentRow(direction: 1 | -1): void {
   else playStep(() => state.openAt(undone.step, undone.atUs - timeline.index.atUs(undone.step)));
 }
 
-/** A what-if lasts long enough for a few elections. A cluster without a majority would go on for ever. */
+/**
+ * The shortest duration of a what-if, which is enough for a few elections. Without an end, a cluster without a majority
+ * would go on for ever.
+ */
 const MIN_WHAT_IF_US = US_PER_SECOND;
 const WHAT_IF_TIMEOUTS = 3;
 /** An election that can be won is given this many times as long. */

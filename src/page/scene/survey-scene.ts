@@ -57,7 +57,7 @@ function chooseSubject(stops: readonly RunStop[], servers: number, lengths: read
   return asksAboutEntries ? 'logs' : 'both';
 }
 
-/** A scene that goes on beyond `until` is judged by its beginning. */
+/** Simulates a scene to find out what its picture needs. One that goes on beyond `until` is judged by its beginning. */
 export function surveyScene(timeline: Timeline, stops: readonly RunStop[], until: SimulationLimit): SceneSurvey {
   const run = timeline.branchWithActionList(timeline.steps, timeline.spec.actions);
   const limit = { ...until, maxSteps: STEPS_PER_CHECK };

@@ -166,7 +166,7 @@ function discloseStops(stops: readonly StopJson[], purpose: LinkPurpose): readon
 }
 
 const DOCSTRING = /^[ \t]*(?<quotes>"{3}|'{3}|"|')[\s\S]*?\k<quotes>/;
-/** A # in a string begins no comment. */
+/** Matches a string literal, in which a # begins no comment. */
 const STRING = /"[^"\n]*"|'[^'\n]*'/;
 const COMMENT_OR_STRING = new RegExp(String.raw`(${DOCSTRING.source}|[ \t]*#.*)|${STRING.source}`, 'gm');
 

@@ -13,7 +13,7 @@ export interface ReaderOptions {
   readonly isPhone: boolean;
 }
 
-/** A link that only sets up a cluster has no moment to read. */
+/** Whether a link has notes or, on a phone, a moment to read. One that only sets up a cluster has neither. */
 function hasSomethingToRead({ notes, cursor, panes }: Place, isPhone: boolean): boolean {
   return notes.length > 0 || (isPhone && (cursor.step > 0 || panes?.isDebuggerOpen === true));
 }

@@ -137,7 +137,10 @@ function migrateScreen1({
   };
 }
 
-/** The field belongs to a feature, which a build may lack. */
+/**
+ * Returns the `ruleEditor` field for an exercise in an entry of version 1. The field belongs to a feature, which a
+ * build may lack.
+ */
 function migrateRuleExercise1({ source: { exercise }, scenario }: Session1): object {
   const [name, source] = Object.entries(scenario.rules ?? {}).find(([rule]) => rule === exercise) ?? [];
   return name === undefined ? {} : { ruleEditor: { name, source, isExercise: true, layout: 'full' } };

@@ -71,7 +71,10 @@ export const writeNotes: FieldWriter = ({ state: { notes } }) =>
 
 export const readNotes: FieldReader = (place, { notes = place.notes }) => ({ ...place, notes });
 
-/** The reader opens at the first note that the sender has added, or else at the one that they are reading. */
+/**
+ * Writes the note at which the reader opens: the first that the sender has added, or else the one that they are
+ * reading.
+ */
 export const writeOpeningNote: FieldWriter = ({ state: { notes, openNote, cursor } }) => {
   const firstOwn = notes.findIndex(({ isOwn }) => isOwn === true);
   if (firstOwn >= 0) return { details: { openingNote: firstOwn } };

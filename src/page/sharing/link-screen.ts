@@ -34,7 +34,7 @@ export const readColumns: FieldReader = (place, { screen }) => ({
 
 export const writeScriptLine: FieldWriter = ({ scriptLine }) => (scriptLine === null ? {} : { screen: { scriptLine } });
 
-/** The editor opens with the text that the run was made from. An embed has no editor. */
+/** Opens the script editor at the link's line, with the text that the run was made from. An embed has no editor. */
 export const readScriptLine: FieldReader = (place, { screen }) => {
   const { script } = place.scenario;
   if (screen?.scriptLine === undefined || script === undefined) return place;
@@ -56,7 +56,7 @@ export const readSelection: FieldReader = (place, { screen }, { report }) => {
 
 export const writeWhyNot: FieldWriter = ({ state: { whyNot } }) => (whyNot === null ? {} : { screen: { whyNot } });
 
-/** The answer stands in the details, which open with it. */
+/** Restores a link's "why not?" question, and opens the details, in which its answer stands. */
 export const readWhyNot: FieldReader = (place, { screen }, { page, report }) => {
   if (screen?.whyNot === undefined) return place;
   if (existsInRun(screen.whyNot, place))

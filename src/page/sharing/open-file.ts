@@ -93,7 +93,7 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   return { kind: 'fine' };
 }
 
-/** A saved script opens like its text: in the editor, at its last line. An embed has no editor. */
+/** Opens a saved script like its text: in the editor, at its last line. An embed has no editor. */
 function withScriptInSight(place: Place): Place {
   const { script } = place.scenario;
   if (script === undefined || getCurrentRun(place).base !== 'script' || place.linkOptions.mode === 'embed')

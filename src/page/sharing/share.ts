@@ -75,7 +75,10 @@ export async function buildShareUrl(
   return { ...toShareUrl(hash), script: content.state.scenario.script?.text };
 }
 
-/** An embed shows one scene, and a list with own scenes would carry all of them. Only an arranged list is needed either way. */
+/**
+ * Whether a link carries the active playlist. An embed shows one scene, and a list with own scenes would carry all of
+ * them. Only an arranged list is needed either way.
+ */
 export function sharesPlaylist(state: AppState, { mode }: LinkViewOptions = {}): boolean {
   return isArranged(getActivePlaylist(state)) || (mode !== 'embed' && !needsListLink(state.linkOptions.list ?? ''));
 }

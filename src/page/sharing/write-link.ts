@@ -79,7 +79,9 @@ async function appendParts(run: string, { details, notes, debug, original, scree
   return hash;
 }
 
-/** A link of a script's text holds no code, title, notes, breakpoints, second run or playlist. */
+/**
+ * Whether a link of the script's text is enough. It holds no code, title, notes, breakpoints, second run or playlist.
+ */
 function isOnlyScript({ state }: Disclosed, parts: LinkParts, view: LinkViewOptions): boolean {
   const { details, notes, debug, screen } = parts;
   const others = [state.scenario.code, details?.title, notes, debug, screen?.beside];

@@ -112,7 +112,7 @@ function SkipLink() {
   );
 }
 
-/** The action bar precedes the playback controls, which stand in for it on a screen that has none. */
+/** Focuses the action bar, or the playback controls on a screen that has none. */
 function focusActions(): void {
   document.querySelector<HTMLElement>('.action-bar button, .transport-play')?.focus({ preventScroll: true });
 }

@@ -175,7 +175,10 @@ function applyAtCursor(
   applyPlaceChange(store, { document: withEditedScene(store.getState(), edited), history: 'push' });
 }
 
-/** A stop at a time shows the crashes and cuts of that time. What the author does after recording it must come later. */
+/**
+ * Moves a cursor just past a stop at the same time. Such a stop shows the crashes and cuts of that time, so what the
+ * author does after recording it must come later.
+ */
 function moveBehindTimedStop(state: AppState, { step, atUs }: RunCursor): RunCursor {
   const hasStop = getStops(state.scenario).some(({ at }) => at === usToMs(atUs));
   const isBetweenSteps = atUs > currentTimeline(state).index.atUs(step);
@@ -187,7 +190,10 @@ function editLabels(store: AppStoreApi, document: RunDocument, history: History)
   applyPlaceChange(store, { document, history, overrides: { hasStepped: store.getState().hasStepped } });
 }
 
-/** A run under discussion starts again as it was received, unless the user has changed its settings, text or code. */
+/**
+ * Returns the run as it starts again. One under discussion starts as it was received, unless the user has changed its
+ * settings, text or code.
+ */
 function toRestartedRun(store: AppStoreApi, now: RunDocument): RunDocument {
   const { scenario, source, scriptDraft, notes } = now;
   const fresh = { ...createInitialDocument(scenario, source, getShellTexts(store.getState())), scriptDraft, notes };

@@ -17,7 +17,10 @@ export interface ToolRun {
   readonly fields?: Partial<Place>;
 }
 
-/** The compiler of custom rules loads with the code that opens links and files, and so before any scenario that has some. */
+/**
+ * Creates a scenario's timeline. The compiler of custom rules loads with the code that opens links and files, and so
+ * before any scenario that has some.
+ */
 export function createTimeline(scenario: Scenario): Timeline {
   return Timeline.of(scenario.rules === undefined ? buildSpec(scenario) : runAnalysis.get().scenarioToSpec(scenario));
 }
@@ -44,7 +47,10 @@ export function createToolPlace(page: AppState, tool: Tool, run: ToolRun): Place
   return createPlace({ ...run, fields: { ...getInheritedFields(page, tool), ...run.fields } }, page.language);
 }
 
-/** The first screen shows no debugger, and neither does the run once the user has acted in it. */
+/**
+ * Returns the fields of a first visit. Its first screen shows no debugger, and neither does the run once the user has
+ * acted in it.
+ */
 export function getFirstVisitFields(state: AppState): Partial<Place> {
   return { firstVisit: true, panes: withoutSavedDebugger(state) };
 }

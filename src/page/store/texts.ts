@@ -38,7 +38,10 @@ export function useSceneTextLocalizer(): (text: TranslatedTextJson | string) => 
   return createSceneTextLocalizer(language, about);
 }
 
-/** The scenario's `about` selects its own translation of words that scenes translate differently. */
+/**
+ * Returns a function that translates a scene's texts. The scenario's `about` selects its own translation of words that
+ * scenes translate differently.
+ */
 export function createSceneTextLocalizer(
   language: Language,
   about: string | undefined,

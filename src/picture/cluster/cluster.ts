@@ -106,7 +106,7 @@ export function buildClusterAnnotations(
 
 type Crowding = 'none' | 'compact' | 'subjectFirst';
 
-/** The annotations that are added first get the best positions. */
+/** Places the ring's annotations. Those that are added first get the best positions. */
 function layOutAnnotations(
   world: World,
   network: NetworkFigure,

@@ -67,7 +67,10 @@ export function describeTimeout({ setAtUs, atUs }: Timeout, { texts }: TextConte
   return texts.reasonLabels.timedOutAfter(formatMs(Math.round((atUs - setAtUs) / 1000) * 1000));
 }
 
-/** The arrow runs the way that the timer's arc has shrunk, from its full length to the top. */
+/**
+ * Marks a server's timeout with an arrow, which runs the way that the timer's arc has shrunk, from its full length to
+ * the top.
+ */
 function addTimeout(
   annotations: AnnotationLayout,
   timeout: Timeout,

@@ -86,7 +86,10 @@ export function createRangeNote(view: MomentView, context: TextContext): TableLa
   return prefix && attachNoteTo(prefix, texts.decisionLabels.samePrefix(prefix.last));
 }
 
-/** A line runs from the outline's right edge down to the note, in the gap between two columns. */
+/**
+ * Returns a function that draws a range's note, with a line from the outline's right edge down to it, in the gap
+ * between two columns.
+ */
 function attachNoteTo({ address, last }: OutlinedRange, note: string): TableLayers['drawRangeNote'] {
   return (grid, y) => {
     const cell = getLogCellBox(grid, address - 1, last);

@@ -64,7 +64,7 @@ export function drawFooter(
   };
 }
 
-/** A lock below an entry whose copies are all dashed would seem to contradict them. */
+/** Explains a lock below an entry whose copies are all dashed, since it would seem to contradict them. */
 function explainLock(
   { grid, counts, isAtRest, texts }: TableContext,
   drawnRows: LogsDrawing['rows'],

@@ -29,7 +29,10 @@ const STATUS_SIZES: readonly Size[] = [
   { width: 72, height: 18 },
   { width: 54, height: 18 },
 ];
-/** A side that messages pass is worse than the next smaller size. The inner one also has the line to the awaited server. */
+/**
+ * The cost of a side that messages pass, which makes it worse than the next smaller size. The inner side also has the
+ * line to the awaited server.
+ */
 const LANE_COST = 1.5;
 const NO_ROOM_COST = 100;
 

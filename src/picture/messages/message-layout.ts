@@ -320,7 +320,7 @@ export function getAppearanceOnLane(envelope: ClusterEnvelope, context: ClusterD
   });
 }
 
-/** A stack shows only what all its messages have in common. */
+/** Returns the look of a stack, which shows only what all its messages have in common. */
 function getCommonAppearance(
   [first, ...others]: PlacedMessage['envelopes'],
   context: ClusterDrawContext,

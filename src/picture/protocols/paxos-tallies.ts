@@ -60,7 +60,7 @@ interface Context extends TalliesInput, PaxosMajorities {
   readonly bottom: number;
 }
 
-/** The figure grows beyond `size.height` if its rows do not fit. */
+/** Builds the figure of Paxos's tallies. It grows beyond `size.height` if its rows do not fit. */
 export function buildPaxosTallies(input: TalliesInput, size: Size): Figure {
   const { timeline, step, texts, hidden } = input;
   const { width } = size;

@@ -286,7 +286,10 @@ class BarPainter implements TimeBars {
   }
 }
 
-/** A true clock ticks twice for each tick of the axis. A script's axis shortens its gaps, so there no clock ticks. */
+/**
+ * Returns the ticks of a clock. A true clock ticks twice for each tick of the axis. A script's axis shortens its gaps,
+ * so there no clock ticks.
+ */
 function listClockTicks(geometry: SpaceTimeGeometry, { clock, fromUs }: ClockSetting, untilUs: number): number[] {
   if (geometry.scale.lineStarts !== undefined) return [];
   const [firstUs = 0, secondUs = firstUs + geometry.window.spanUs] = getTimeAxisTicks(geometry);

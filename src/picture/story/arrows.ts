@@ -37,7 +37,7 @@ function formatPoints(...points: readonly Point[]): string {
   return points.map(({ x, y }) => `${roundToTenth(x)} ${roundToTenth(y)}`).join(' ');
 }
 
-/** A lost message ends before its lane. */
+/** Returns the x at which an arrow ends. A lost message ends before its lane. */
 function getEndX({ from, to, outcome }: Arrow, layout: StoryLayout): number {
   const x = getLaneX(layout, to);
   return x - Math.sign(x - getLaneX(layout, from)) * (RADIUS + (outcome === 'lost' ? 8 : 1));

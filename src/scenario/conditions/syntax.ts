@@ -66,7 +66,7 @@ export type QueryNode = { readonly at: number; readonly length: number } & (
 
 const MAX_LENGTH = 20_000;
 const MAX_DEPTH = 40;
-/** A chain such as `1 + 1 + …` nests without brackets, by one level for each sign. */
+/** The most signs in a query. A chain such as `1 + 1 + …` nests without brackets, by one level for each sign. */
 const MAX_SIGNS = 1000;
 
 /** A query's syntax tree, and the leading keyword that makes it a claim about the whole run, if any. */

@@ -103,8 +103,8 @@ export type PageLink = ({ readonly kind: 'home' } | SceneLink | RunLink | Handwr
 export type MismatchCause = 'correction' | 'unknown';
 
 /**
- * A link that names this engine or a newer one was not made before a correction. Scene and list links name no engine, and
- * are assumed to be older.
+ * Returns why a link's run may differ from its fingerprint. A link that names this engine or a newer one was not made
+ * before a correction. Scene and list links name no engine, and are assumed to be older.
  */
 export function getMismatchCause(link: PageLink): MismatchCause {
   return link.kind === 'run' && link.engine >= ENGINE_VERSION ? 'unknown' : 'correction';

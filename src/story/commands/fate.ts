@@ -127,7 +127,10 @@ function waitsForOwnDisk({ spec }: Timeline, world: World, leader: Server, track
   return view.host(leader.id)?.diskSpeed === 'hangs' && leader.durableIndex < entry.index;
 }
 
-/** A read waits for a commit of the leader's term, and an older entry is committed only together with one. */
+/**
+ * Whether a command waits for an entry of the leader's term. A read waits for its commit, and an older entry is
+ * committed only together with one.
+ */
 function needsOwnEntry({ log, currentTerm, reads }: Server, tracker: CommandTracker): boolean {
   const read = reads.toArray().find(({ tag }) => tracker.isOwnTag(tag));
   return log.lastTerm < currentTerm && (read === undefined || read.readIndex === null);

@@ -12,8 +12,8 @@ import { listStepFacts } from './step-facts.ts';
 import type { StoryFact } from './types.ts';
 
 /**
- * A request that changes nothing is no news when it arrives. This adds it to a row once the row tells of a reply, a
- * commit or a read that it has led to.
+ * Adds a request to a row that tells of a reply, a commit or a read that it has led to. A request that changes nothing
+ * is no news when it arrives.
  */
 export function withCauses(facts: readonly StoryFact[], row: StoryRow, timeline: Timeline): StoryFact[] {
   const told: StoryFact[] = [];

@@ -50,7 +50,7 @@ function readLinkSpeed(row: StoryRow, { spec }: Timeline): Statement | null {
   return speed === null ? null : { kind: 'linkSpeed', server, speed };
 }
 
-/** A leader whose matchIndex is edited may commit in the same step. */
+/** Returns the statements about a step's effects. A leader whose matchIndex is edited may commit in the same step. */
 function readEffects(step: StoryStep, timeline: Timeline): Statement[] {
   const committed = findFault(step)?.type === 'EditedByHand' ? getLeaderCommit(step) : null;
   const isSetByHand = findFact(step, 'CommitDecided') === undefined;

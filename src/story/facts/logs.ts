@@ -170,7 +170,10 @@ function readWithheldCommit(step: StoryStep, { commitments, spec }: Timeline): S
   return [{ ...common, cause: isCommitted ? 'cannotKnow' : 'oldTerm' }];
 }
 
-/** The commit rule counts each half of a joint configuration by itself, and the halves overlap. */
+/**
+ * Counts the voters that have an entry, each once. The commit rule counts each half of a joint configuration by itself,
+ * and the halves overlap.
+ */
 function countJointCopies(leader: Server, index: number): number {
   if (leader.role !== 'leader') return 0;
   return votersOf(leader.configuration).filter((id) => storedBy(leader, id) >= index).length;

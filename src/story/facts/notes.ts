@@ -180,7 +180,10 @@ function readDecisions(step: StoryStep, timeline: Timeline): Remark[] {
   return decisions.flatMap((decision) => readDecision(decision, step) ?? []);
 }
 
-/** A follower that wrongly keeps its commitIndex leaves no event. Empty if its step overrules another rule too. */
+/**
+ * Returns the decisions by which a follower wrongly keeps its commitIndex, which leaves no event. Empty if its step
+ * overrules another rule too.
+ */
 function listMissedCommits(step: StoryStep, timeline: Timeline): Decision[] {
   if (timeline.spec.code !== undefined || getReceived(step)?.message.type !== 'AppendEntriesRequest') return [];
 

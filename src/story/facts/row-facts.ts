@@ -24,7 +24,7 @@ import { listPlainFacts, listStepFacts } from './step-facts.ts';
 import type { StatementOf, StoryFact } from './types.ts';
 import { withVoteArrival } from './vote-arrivals.ts';
 
-/** The text, the picture and the page each ask for a row's facts. */
+/** Caches a row's facts, for which the text, the picture and the page each ask. */
 const cacheFacts = createWeakCache<StoryRow, readonly StoryFact[]>();
 
 /** Returns a row's facts in chronological order. An unfinished row has the facts of its steps so far. */
@@ -62,8 +62,8 @@ function readExchangeRow(row: StoryRow, timeline: Timeline): readonly StoryFact[
 }
 
 /**
- * A script's line such as `A sends a heartbeat` needs a sentence even if it has no effect. For such a row, returns the
- * request's arrival at each receiver that no selected fact mentions.
+ * Returns the request's arrival at each receiver that no selected fact mentions, for a script's line such as
+ * `A sends a heartbeat`. That needs a sentence even if it has no effect.
  */
 function listUneventfulArrivals(selected: readonly StoryFact[], { kind, steps }: StoryRow): StoryFact[] {
   const hasResult = selected.some((fact) => isTurningFact(fact) || fact.kind === 'servesRead' || 'entries' in fact);

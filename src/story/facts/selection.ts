@@ -36,13 +36,19 @@ function hasRival({ hosts, host: winner, after }: StoryStep): boolean {
   return servers.some(({ currentTerm, votedFor }) => currentTerm === term && votedFor !== null && votedFor !== winner);
 }
 
-/** A network that duplicates messages by chance does so all the time. */
+/**
+ * Whether a step receives a chance duplicate that changes nothing. A network that duplicates messages by chance does so
+ * all the time.
+ */
 export function isIdleRepeat(step: StoryStep): boolean {
   const { isRepeat = false, isByUser = false } = step.transit ?? {};
   return isRepeat && !isByUser && !changesServer(step) && !isWrongStep(step) && step.after?.state.kind === 'server';
 }
 
-/** A server that runs again may give the same answer to a whole queue of requests. */
+/**
+ * Whether a server has given the same answer earlier in the row. One that runs again may give it to a whole queue of
+ * requests.
+ */
 function repeatsAnswer(step: StoryStep, facts: readonly StoryFact[]): boolean {
   const own = facts.filter(({ kind, hosts }) => ANSWERS.has(kind) && hosts[0] === step.host);
   const answer = own.find(({ steps }) => steps[0] === step);
@@ -61,13 +67,13 @@ function wasSentInRow({ transit }: StoryStep, { steps }: StoryRow): boolean {
   return steps.some(({ step }) => step === transit?.envelope.sentStep);
 }
 
-/** An acknowledgement that another one overtakes by chance commits an entry just the same. */
+/** Whether an acknowledgement is overtaken by chance, and commits an entry just the same. */
 function isHarmlesslyLate(step: StoryStep, row: StoryRow): boolean {
   const isLateByChance = getDeliveryKind(step) === 'late' && step.transit?.isByUser !== true;
   return isLateByChance && !isWrongStep(step) && getLeaderCommit(step) !== null && wasSentInRow(step, row);
 }
 
-/** A vote that reaches the winner a second time decides nothing. */
+/** Whether a vote reaches the winner a second time, and so decides nothing. */
 function isSpareVote(fact: StoryFact): boolean {
   const [step] = fact.steps;
   if (fact.kind !== 'votes' || getDeliveryKind(step) !== 'punctual') return false;
@@ -140,7 +146,10 @@ const IMPLIES_TERM: ReadonlySet<StoryFact['kind']> = new Set<StoryFact['kind']>(
   ...(['votes', 'refuses', 'stores', 'erases', 'rejects', 'installs', 'receivesSnapshot'] as const),
 ]);
 
-/** A loss counts if the user caused it or a client misses it, or else if the exchange fails and nothing replaces it. */
+/**
+ * Whether a loss counts: if the user caused it or a client misses it, or else if the exchange fails and nothing
+ * replaces it.
+ */
 function isDecidingLoss(loss: StoryStep, facts: readonly StoryFact[], { steps, kind }: StoryRow): boolean {
   const envelope = loss.transit?.envelope;
   const isOnSameLink = ({ transit }: StoryStep): boolean =>

@@ -15,7 +15,7 @@ import { getDeliveryKind, readMishap, readQuietOutcome } from './messages.ts';
 import { readLostPayment } from './process-losses.ts';
 import type { Statement, StoryFact } from './types.ts';
 
-/** The headline asks for the same steps again after every event. */
+/** Caches a step's facts, since the headline asks for the same steps again after every event. */
 const cacheFacts = createWeakCache<StoryStep, readonly StoryFact[]>();
 
 /** Returns all that can be said about a step other than a fault, in the order in which its handler does it. */

@@ -43,7 +43,10 @@ export function tellBriefly(row: StoryRow, timeline: Timeline): RowTelling {
   });
 }
 
-/** The first message of a small protocol's exchange stands for the others. */
+/**
+ * Returns the facts that a row's sentences stand for, as a win does for its votes. The first message of a small
+ * protocol's exchange stands for the others.
+ */
 function listImpliedFacts(worded: readonly StoryFact[], row: StoryRow, timeline: Timeline): StoryFact[] {
   if (row.kind === 'fault') return [];
   if (isSmallProtocol(timeline.spec))
@@ -87,7 +90,7 @@ function isWayOfRequest({ kind }: StoryFact): boolean {
   return kind === 'sends' || kind === 'turnsAway';
 }
 
-/** A retry, a refusal or a failure reads wrong unless the row says where the request went. */
+/** Whether a fact is a retry, a refusal or a failure, which reads wrong unless the row says where the request went. */
 function isSetbackOfRequest(fact: StoryFact): boolean {
   if (fact.kind === 'sends') return fact.isRetry;
   if (fact.kind === 'turnsAway') return fact.status !== 'redirect';

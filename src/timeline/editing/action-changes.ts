@@ -63,7 +63,7 @@ function isAtSameMoment(a: TimedAction, b: TimedAction): boolean {
   return Math.abs(a.atUs - b.atUs) <= ANCHOR_OFFSET_US;
 }
 
-/** An action that was moved is both added and removed. */
+/** Finds the actions that a what-if has added and removed. One that was moved is both. */
 export function* findActionChanges(original: Timeline, whatIf: Timeline): Job<ActionChanges> {
   const before = yield* listTimedActions(original);
   const unmatched: Map<string, TimedAction[]> = Map.groupBy(before, getActionKey);

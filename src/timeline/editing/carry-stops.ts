@@ -99,7 +99,10 @@ function findSameStep(step: number, original: Timeline, edited: Timeline): numbe
   return listAlike(edited)[listAlike(original).indexOf(step)] ?? null;
 }
 
-/** The format wants the stops that have a time in chronological order. The others keep their places in the list. */
+/**
+ * Puts the stops that have a time in chronological order, as the format requires. The others keep their places in the
+ * list.
+ */
 export function sortTimedStops(stops: readonly StopJson[]): StopJson[] {
   const timed = stops.filter(({ at }) => at !== undefined).sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
   return stops.map((stop) => (stop.at === undefined ? stop : (timed.shift() ?? stop)));

@@ -117,7 +117,10 @@ function getOutcome(timeline: Timeline, step: number, action: ClusterAction): Ac
   };
 }
 
-/** A heartbeat counts as a kind of its own: dropping one is not the same experiment as dropping entries. */
+/**
+ * Returns a message's kind. A heartbeat counts as a kind of its own: dropping one is not the same experiment as
+ * dropping entries.
+ */
 function getKind(message: WireMessage): string {
   if (message.type === 'Telling') return message.name;
   return message.type === 'AppendEntriesRequest' && message.entries.count === 0 ? 'heartbeat' : message.type;

@@ -33,7 +33,7 @@ export type HistorySearch<Found> = Job<void, Found | null>;
  */
 const BATCH_STEPS = 2 * CHECKPOINT_INTERVAL_STEPS;
 
-/** The step index tells where these can have changed, which saves replaying the rest. */
+/** The marks in the step index that tell where each field can have changed, which saves replaying the rest. */
 const MARKS_OF_FIELD: Partial<Record<HistoryField, number>> = {
   role: StepMark.roleChanged,
   currentTerm: StepMark.termChanged,

@@ -36,7 +36,7 @@ function readProgress(stored: string | null): BuildProgress {
   };
 }
 
-/** The progress that has come further wins. */
+/** Merges two records of progress. The one that has come further wins. */
 function mergeProgress(stored: BuildProgress, copy: BuildProgress): BuildProgress {
   return copy.passedStep >= stored.passedStep ? { ...stored, ...copy } : { ...copy, ...stored };
 }

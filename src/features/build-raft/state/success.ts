@@ -18,7 +18,10 @@ const SUCCESS_DURATION_MS = 6000;
 /** The step that has failed last, until it passes. Further edits of passing code must not interrupt the user. */
 const latest = pageState<{ failingStep: number | null }>(() => ({ failingStep: null }));
 
-/** A program that saves variables of its own does not get the tests that start from given logs. */
+/**
+ * Returns the test that shows a step's success, or else the last one. A program that saves variables of its own does
+ * not get the tests that start from given logs.
+ */
 function findSuccessTest(step: number, { tests }: Judgement): Judgement['tests'][number] {
   return tests.find(({ name }) => name === getBuildStep(step).success.test) ?? at(tests, tests.length - 1);
 }

@@ -59,7 +59,7 @@ function formatDetail(detail: Detail, context: ValueContext): string {
   }
 }
 
-/** The receiver stands on the button beside these values. */
+/** Formats a sent message's values, and when it leaves. The receiver stands on the button beside them. */
 function formatSending({ fields, position }: SentDetail, context: ValueContext): string {
   const { listing, common } = context.texts;
   const content = fields.map((field) => formatValue(field, context)).join(', ');

@@ -8,7 +8,7 @@ import { useCurrentEvent } from '../event/current-event.ts';
 
 const NO_PATH: EventPath = { handlers: [] };
 
-/** The code and the card below it ask for the same path. */
+/** Caches an event's path, since the code and the card below it ask for the same one. */
 const cachePath = createWeakCache<Timeline, EventPath>();
 
 /** Returns the listing to show, and an event's paths through it or the reason why there are none. */

@@ -92,7 +92,10 @@ function PausedCard() {
   );
 }
 
-/** The sentence of an action such as "The network heals" is its title with a full stop. */
+/**
+ * Whether a reason only repeats the heading. The sentence of an action such as "The network heals" is its title with a
+ * full stop.
+ */
 function repeatsHeading({ reason, background }: EventReason, heading: string | null | undefined): boolean {
   return background === '' && reason.slice(0, -1) === heading;
 }

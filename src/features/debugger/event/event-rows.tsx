@@ -152,7 +152,7 @@ function RaftValue({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** A follower that catches up can apply thousands of commands in one event. */
+/** The most keys that are listed. A follower that catches up can apply thousands of commands in one event. */
 const MAX_LISTED_KEYS = 4;
 
 /** The keys that the state machine has set share one place, with their new values as the table writes them. */

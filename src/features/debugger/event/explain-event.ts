@@ -54,7 +54,7 @@ export interface EventReason {
 
 const SENTENCE_END = /(?<=\.) |(?<=。)/;
 
-/** An event that `isSelected` is explained by itself. Otherwise it stands for its whole step. */
+/** Explains an event: by itself if it `isSelected`, and otherwise as standing for its whole step. */
 export function describeReason(
   timeline: Timeline,
   event: TraceEvent,
@@ -86,8 +86,8 @@ export function describeReason(
 }
 
 /**
- * A follower that stores entries often learns of a commit in the same step. The entries matter more, and their reason is
- * the log matching check. Returns those two events, or null if the step stores no entries or `event` is about neither.
+ * Returns the event that stores entries and its reason, the log matching check. Null if the step stores no entries or
+ * `event` is about neither. A follower often learns of a commit in the same step, but the entries matter more.
  */
 function findAcceptedEntries(
   timeline: Timeline,

@@ -228,7 +228,10 @@ export function parseEventSearch(
   return { search: { ...createSearch(scan, glance), rows }, problem: parsed.problem };
 }
 
-/** A condition on the state matches a whole step rather than one of its events. */
+/**
+ * Combines a scan and a sample into a search. A condition on the state matches a whole step rather than one of its
+ * events.
+ */
 function createSearch(scan: EventSearch['scan'], glance: SamplingSearch): EventSearch {
   return { scan, glance, toListed: ({ step, i }) => ({ step, i: scan.query.usesEvents ? i : -1 }) };
 }

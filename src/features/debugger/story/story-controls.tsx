@@ -79,7 +79,7 @@ interface MarkProps extends ComponentProps<typeof Button>, Pick<Props, 'onPress'
   readonly step: number;
 }
 
-/** A mark opens its event's menu, and most can be dragged and deleted. */
+/** The button over a mark, which opens its event's menu. Most can be dragged and deleted. */
 function Mark({ timeline, step, onPress, ...props }: MarkProps) {
   const { markHelp, fixedMarkHelp } = useFeatureTexts(getDebuggerTexts).workbench;
   // Finding out costs a replay, so it waits for the pointer.
@@ -101,7 +101,7 @@ function Mark({ timeline, step, onPress, ...props }: MarkProps) {
   );
 }
 
-/** A click on a lane opens its server's menu at that height. By keyboard, it acts at the cursor. */
+/** The buttons over the lanes. A click opens the server's menu at that height. By keyboard, it acts at the cursor. */
 export function Lanes({ sheet, step }: Pick<Props, 'sheet' | 'step'>) {
   const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();

@@ -33,7 +33,7 @@ export function getBesideStep(beside: Timeline): number {
   return branch === undefined ? matching : Math.min(matching, getLastComparedStep(branch));
 }
 
-/** A version of a script ends with its last line. */
+/** Returns the last step of a branch to compare, or Infinity. A version of a script ends with its last line. */
 export function getLastComparedStep({ timeline, parent }: Branch): number {
   return (parent === null ? findScriptEnd(timeline.spec) : null) ?? Infinity;
 }

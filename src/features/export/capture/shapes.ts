@@ -53,7 +53,10 @@ function toPortableFont(family: string): string | undefined {
   return family.includes('monospace') ? CODE_FONTS : undefined;
 }
 
-/** A viewer that lacks the page's font would otherwise let neighbouring texts overlap. */
+/**
+ * Pins a text to its measured width. A viewer that lacks the page's font would otherwise let neighbouring texts
+ * overlap.
+ */
 function fixTextWidth(text: Element, width: number): void {
   text.setAttribute('textLength', String(roundToTenth(width)));
   text.setAttribute('lengthAdjust', 'spacingAndGlyphs');

@@ -51,7 +51,9 @@ export function* findRaftDifference(own: CompiledScript): Job<RaftDifference | n
   return null;
 }
 
-/** A read changes no server, and differs only in its answer. */
+/**
+ * Returns a line's verdict in a form that can be compared. A read changes no server, and differs only in its answer.
+ */
 function summarizeVerdict({ status, remarks }: PlayedLine): string {
   return JSON.stringify([status, remarks.map((remark) => ('value' in remark ? remark.value : remark.key))]);
 }

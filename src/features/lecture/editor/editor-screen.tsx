@@ -58,7 +58,7 @@ function UndoButton() {
   );
 }
 
-/** A new lecture asks for its name first. */
+/** Focuses an empty field, so that a new lecture asks for its name first. */
 function focusIfEmpty(input: HTMLInputElement | null): void {
   if (input?.value === '') input.focus({ preventScroll: true });
 }
@@ -103,7 +103,7 @@ function LectureBar({ lecture: saved }: { readonly lecture: SavedLecture }) {
   );
 }
 
-/** A scene that is in no lecture is shared as a moment, and stays in "Your work". */
+/** The top bar for a scene that is in no lecture. Such a scene is shared as a moment, and stays in "Your work". */
 function SceneBar() {
   const { author, topbar } = useFeatureTexts(getLectureTexts);
   const add = (): void => addToLecture(toOwnItem(getOpenScenario(appStore.getState())), true);

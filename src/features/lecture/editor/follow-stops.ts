@@ -39,7 +39,7 @@ function followWhatIf(whatIf: ClassWhatIf, change: StopChange): ClassWhatIf {
   return stop === whatIf.stop ? whatIf : { ...whatIf, stop };
 }
 
-/** An end of a range whose stop is gone moves inwards. */
+/** Adapts an item's range to a change of its stops. An end whose stop is gone moves inwards. */
 function followRange(item: SceneItem, change: StopChange): SceneItem {
   const { from = 1, to, questions = true } = item.selection ?? {};
   const count = change.after.length;

@@ -276,7 +276,7 @@ function StopRow(props: StopProps) {
   );
 }
 
-/** An end that passes the other one takes it along. */
+/** The actions that make an item's range start or end at this stop. An end that passes the other one takes it along. */
 function RangeActions({ index, count, entry: { key } }: StopProps & { readonly entry: LectureEntry }) {
   const { author } = useFeatureTexts(getLectureTexts);
   const number = index + 1;

@@ -103,7 +103,7 @@ export async function editSavedScene(text: string): Promise<void> {
   openSceneEditor();
 }
 
-/** A draft that adds to a received run is a reply to it. */
+/** Returns the origin of a run that is edited as a scene. A draft that adds to a received run is a reply to it. */
 function toEditedOrigin({ source }: AppState): ScenarioOrigin {
   if (source.kind === 'custom') return { ...omit(source, 'editOf'), isDraft: true };
   return source.kind === 'link' ? { kind: 'custom', isDraft: true, isReply: true } : { kind: 'custom', isDraft: true };

@@ -67,7 +67,9 @@ function openEditor(name: CustomRuleName, source: string, isExercise: boolean): 
   endFirstVisit();
 }
 
-/** The runs that the editor opens itself keep it open, and keep its way back to a lecture. */
+/**
+ * Returns the fields for the runs that the editor opens itself, which keep it open, and keep its way back to a lecture.
+ */
 function getEditorFields(): Partial<Place> {
   const { ruleEditor, wayBack } = appStore.getState();
   return { ruleEditor, wayBack: wayBack?.reason === 'rule' ? wayBack : null };

@@ -32,7 +32,10 @@ export type ToldCounterexample = {
   readonly deciding: { readonly step: number; readonly rowStart: number } | null;
 } & ({ readonly script: PlayedCounterexample } | { readonly script: null; readonly stories: CounterexampleStories });
 
-/** The verdict arrives as a new copy with every update of the search and every key typed in the other window. */
+/**
+ * The counterexample that was told last. It is cached because the verdict arrives as a new copy with every update of
+ * the search and every key typed in the other window.
+ */
 let latest: { readonly key: string; readonly told: ToldCounterexample } | null = null;
 
 /** Returns the counterexample that the user may see, or null. */

@@ -77,7 +77,7 @@ export function* playLines(start: DriverStart, lines: readonly Line[]): Job<Play
   return { verdicts: [...verdicts, { ...last, world }], actions, losses: driver.losses, world, error, forkDriver };
 }
 
-/** A question about several servers or entries asks whether it holds for all of them. */
+/** Combines the answers about several servers or entries. Such a question asks whether it holds for all of them. */
 function combineAnswers(answers: readonly Answer[]): Answer | null {
   return (['no', 'unknown', 'depends', 'yes'] as const).find((answer) => answers.includes(answer)) ?? null;
 }

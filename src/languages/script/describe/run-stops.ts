@@ -33,7 +33,10 @@ export function deriveStops(attached: AttachedScript, draft: DescribedDraft, tex
   return [...current, ...listOutdatedStops(attached, outdatedLine, texts)];
 }
 
-/** A stored stop follows the lines that end at its step. */
+/**
+ * Merges a script's stops with the stored ones, in the order of their steps. A stored stop follows the lines that end
+ * at its step.
+ */
 export function mergeWithStoredStops(
   spec: ClusterSpec,
   stored: readonly RunStop[],

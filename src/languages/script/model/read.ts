@@ -139,7 +139,10 @@ function parseSetupOrHeader(
   return line;
 }
 
-/** A row such as "A (crashed): 1 1 2" would pass for the first step, and the rows below it would get the blame. */
+/**
+ * Throws for a starting log with a label, such as "A (crashed): 1 1 2". It would pass for the first step, and the rows
+ * below it would get the blame.
+ */
 function rejectLabelledLog(source: SourceLine): void {
   const label = / *\(([^()]*\p{L}[^()]*)\)/u.exec(source.text);
   if (label === null) return;

@@ -50,7 +50,7 @@ export function isLogAnswerHidden(state: AppState): boolean {
   return hasStops(state) ? isAwaitingAnswer(state) : hidesAnswers(getRunScript(state));
 }
 
-/** A scene also hides the part of the table that a later question asks for. */
+/** Whether a part of the table of verdicts is hidden. A scene also hides the part that a later question asks for. */
 export function isVerdictPartHidden(state: AppState, part: VerdictPart): boolean {
   if (isLogAnswerHidden(state)) return true;
 

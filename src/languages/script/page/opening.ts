@@ -74,12 +74,18 @@ export async function prepareOpening(): Promise<Result<InitialEditorText, Unwrit
   return ok(opening);
 }
 
-/** An example shows what Raft does, whatever code the user has edited. */
+/**
+ * Returns the source of the code that a script runs under. An example shows what Raft does, whatever code the user has
+ * edited.
+ */
 function getCodeOwner({ origin }: InitialEditorText, tool: ScriptTool): CodeOwner {
   return origin === 'example' ? {} : getInheritedScenario(tool);
 }
 
-/** A run that cannot be written stays as it is. One that *Script* replaces returns if the script is left untouched. */
+/**
+ * Opens the script editor with its initial text. A run that cannot be written stays as it is. One that *Script*
+ * replaces returns if the script is left untouched.
+ */
 function openEditor(opening: Result<InitialEditorText, Unwritable>, tool: ScriptTool): void {
   const { language, setNotice, undo, undoStack, firstVisit } = appStore.getState();
   const texts = getScriptTexts(language);

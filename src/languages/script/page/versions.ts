@@ -46,7 +46,10 @@ export function withScriptVersion(
   return { ...snapshot, scenario, cursor, branchId: id, branches: [...kept, { id, name: getName(id), ...run, setup }] };
 }
 
-/** A script without steps, one that has only been continued, and one about other servers are not. */
+/**
+ * Whether a new version of a script is worth comparing with the old. A script without steps, one that has only been
+ * continued, and one about other servers are not.
+ */
 function isWorthComparing(before: Scenario, after: Scenario): boolean {
   const oldLines = splitLines(before.script?.text ?? '').lines;
   const newLines = splitLines(after.script?.text ?? '').lines;

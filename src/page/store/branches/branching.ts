@@ -117,7 +117,10 @@ export function applyActionsAtCursor(
   return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, []);
 }
 
-/** An action that is placed by its step keeps its time through an edit only if the run has got there. */
+/**
+ * Extends the run to the actions that are placed by their step. They keep their time through an edit only if the run
+ * has got there.
+ */
 export function reachStepActions(timeline: Timeline): void {
   for (const { place } of timeline.spec.actions)
     if ('afterStep' in place) timeline.extendTo({ steps: place.afterStep, maxSteps: MAX_SYNC_SEEK_STEPS });

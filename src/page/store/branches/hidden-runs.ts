@@ -9,7 +9,7 @@ import type { AppState, Branch, UndoStep } from '../types.ts';
  * not been simulated, as after a reload, and replays in time slices when it is shown.
  */
 
-/** A shorter run holds too little to be worth a replay. */
+/** The shortest hidden run whose timeline is released. A shorter one holds too little to be worth a replay. */
 const MIN_RELEASED_STEPS = 5_000;
 
 /** The run that was shown before the current one. Going back to it is likely. */

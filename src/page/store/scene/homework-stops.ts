@@ -32,7 +32,10 @@ export function countGradedQuestions(stops: readonly RunStop[]): number {
   return stops.filter(({ key }) => key !== undefined).length;
 }
 
-/** A stop at the very start, such as a question about typed logs, takes the opening's place. */
+/**
+ * Puts the homework's task before a stop's text. A stop at the very start, such as a question about typed logs, takes
+ * the opening's place.
+ */
 function withTask(stop: RunStop, title: string | undefined, count: number, texts: Texts): RunStop {
   const task = texts.quiz.homework.task(count);
   const introduction = title === undefined ? task : title + texts.common.signs.colon + task;

@@ -44,7 +44,10 @@ export function withRole({ laneChanges }: Timeline, event: TraceEvent): EventInR
   return { ...event, role: change?.role };
 }
 
-/** The timers that a steering command fires and the messages that it delivers are its own device, and not the user's. */
+/**
+ * Clears an event's `byHand` flag. The timers that a steering command fires and the messages that it delivers are its
+ * own device, and not the user's.
+ */
 function asUnforced(event: TraceEvent): TraceEvent {
   return 'byHand' in event.fact ? { ...event, fact: { ...event.fact, byHand: false } } : event;
 }

@@ -62,7 +62,7 @@ export function listFactPhrases({ fact, harm, runSteps }: RequestOutcome, contex
   }
 }
 
-/** An earlier read stands for the write whose value it returned. */
+/** Names the write that a stale read has missed. An earlier read stands for the write whose value it returned. */
 function nameMissedWrite({ operation, finished }: ClientCall): string | null {
   if (finished?.result?.ok !== true) return null;
   if (operation.kind !== 'get') return formatRequestLabel(operation);

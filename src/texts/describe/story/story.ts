@@ -91,7 +91,10 @@ export function joinAroundMainFact(
   return { sentence: join(0), emphasis };
 }
 
-/** A sentence that comes twice is easier to follow in its places. */
+/**
+ * The fewest repetitions of a sentence that are counted instead. One that comes twice is easier to follow in its
+ * places.
+ */
 const MIN_COUNTED_REPETITIONS = 3;
 
 /** Says a recurring sentence once, with its count, and leaves its other positions empty. */

@@ -184,7 +184,10 @@ function listFullWaitsUs(steps: LogEventList, missing: LogGapDetector): number[]
   return waitsUs;
 }
 
-/** A leader reports a silent peer when its lease runs out, which is taken to last half an election timeout. */
+/**
+ * Infers election timeouts from a leader's reports of lost contact. A leader reports a silent peer when its lease runs
+ * out, which is taken to last half an election timeout.
+ */
 function listTimeoutsFromLeasesUs(log: LogEventList, sinceUs: number | undefined, missing: LogGapDetector): number[] {
   const timeoutsUs: number[] = [];
   for (const { fact, us } of log) {

@@ -71,7 +71,7 @@ export function moveCaret(view: EditorView, position: Position): void {
   view.focus();
 }
 
-/** A caret that is in the row already keeps its column. */
+/** Puts the caret into a row. If it is there already, it keeps its column. */
 export function showRow(view: EditorView, row: number): void {
   const { head } = view.state.selection.main;
   const caretLine = view.state.doc.lineAt(head);

@@ -124,7 +124,7 @@ interface ProblemProps {
   readonly onSolved: () => void;
 }
 
-/** The first problem also stands below the text, since a phone has no hover. */
+/** Repeats the first problem below the text, since a phone has no hover. */
 function Problem({ view, problem, onSolved }: ProblemProps) {
   const { editing } = useFeatureTexts(getListingTexts).listing;
   const link = (

@@ -95,7 +95,7 @@ export function addVersions(id: string, added: readonly ProgramRecord[], outdate
   savedPrograms.update((programs) => withVersions(programs, id, added, outdated));
 }
 
-/** A tab that is reloaded from version 0.14 may bring the programs that its full storage had refused. */
+/** Recovers the programs that full storage had refused, which a tab that is reloaded from version 0.14 may bring. */
 onPageStart(() => {
   const backup = sessionValue<ProgramRecord[]>(getStorageKey('unwrittenPrograms'));
   const records = backup.get();

@@ -39,7 +39,7 @@ const UNRELIABLE_LINK = { latencyMs: [1, 400], lossPercent: 10, duplicatePercent
 const PROBE_KEY = 'done';
 const PROBE_INTERVAL_MS = 250;
 
-/** The same seed and number give the same test. */
+/** Generates a random test. The same seed and number give the same one. */
 export function drawRandomTest({ code, raft }: CodeSubject, seed: number, number: number): RandomTest {
   const random = new RandomStream(seed, number);
   const count = random.pick([2, 3, 3, 3, 3, 4, 5]);

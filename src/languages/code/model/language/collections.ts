@@ -107,7 +107,7 @@ export function failElement(target: Value, key: Value): never {
   throw new CodeError('noElement', { value: quoteValue(target), key: quoteValue(key) });
 }
 
-/** A list or tuple counts from 0, and from its end for a negative key. */
+/** Returns `target[key]`. A list or tuple counts from 0, and from its end for a negative key. */
 export function readElement(target: Value, key: Value): Value {
   if (hasType(target, 'table') && key !== null && isKey(key)) return readTable(target, key);
 

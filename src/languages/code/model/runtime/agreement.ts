@@ -84,7 +84,10 @@ function hasSameMessages({ sent }: ServerTurn, { effects }: ServerOutcome): bool
   return expected.every(({ message }, position) => hasSameReadResult(sent[position]?.message, message));
 }
 
-/** The result of a command follows from the applied entries. That of a read also depends on when it is served. */
+/**
+ * Whether a program's reply to a read has the engine's result. The result of a command follows from the applied
+ * entries, but that of a read also depends on when it is served.
+ */
 function hasSameReadResult(own: WireMessage | undefined, expected: WireMessage): boolean {
   if (expected.type !== 'ClientResponse' || expected.status !== 'ok' || expected.read === undefined) return true;
   return own?.type === 'ClientResponse' && own.status === 'ok' && isDeepEqual(own.result, expected.result);

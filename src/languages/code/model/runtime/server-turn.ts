@@ -223,7 +223,7 @@ export class ServerTurn {
   }
 }
 
-/** The limits of an input grow with the entries that it brings. A snapshot counts as those that it covers. */
+/** Counts the entries that an input brings, with which its limits grow. A snapshot counts as those that it covers. */
 function countReceivedEntries({ input }: ServerTask): number {
   if (input.type !== 'Received') return 0;
 

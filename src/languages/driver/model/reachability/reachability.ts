@@ -136,7 +136,7 @@ interface SearchState {
 
 /** The limit on the distributions of entries that are tried. Reaching it takes a few seconds. */
 const MAX_ATTEMPTS = 1_000_000;
-/** A yield passes through the whole recursion, which costs more than an attempt. */
+/** The attempts between two yields. A yield passes through the whole recursion, which costs more than an attempt. */
 const ATTEMPTS_PER_YIELD = 32;
 
 /** Ends with null if there is no plan. */

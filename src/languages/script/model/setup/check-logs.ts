@@ -11,7 +11,10 @@ import { majorityOf } from '#raft/configuration.ts';
 import type { ProblemKey, ScriptProblem } from '../problems.ts';
 import { type SetupLine, splitItems } from './lines.ts';
 
-/** The editor compiles a script at every keystroke, and most keystrokes leave the starting logs as they are. */
+/**
+ * The latest check of reachability. The editor compiles a script at every keystroke, and most keystrokes leave the
+ * starting logs as they are.
+ */
 let lastCheck: { readonly state: DrawnClusterState; readonly result: ReachabilityResult } | undefined;
 
 /** Searches briefly for a run of Raft that leads to a script's starting logs. Caches the last result. */
