@@ -44,8 +44,8 @@ export function updateSceneEditor(change: Partial<SceneEditorState> = {}): void 
 }
 
 /**
- * Whether the editor has the screen in place of the workspace. The script editor and the debugger are parts of the
- * workspace, so opening one of them leads there too.
+ * Whether the lecture editor has the screen in place of the workspace. The script editor and the debugger are parts of
+ * the workspace, so opening one of them leads there too.
  */
 export function isEditorScreenShown(state: AppState): boolean {
   if (state.sceneEditor === undefined || state.sceneEditor.isChangingRun === true || isShownToOthers(state))

@@ -68,6 +68,8 @@ async function goToMoment(page: Page, { advances, answer }: Ingredients): Promis
 
   if (answer === 'user') await clickIfPresent(page, 'button.answer');
   if (answer === 'poll') await pollTwice(page);
+  // The scene plays to its answer. Whatever came sooner would depend on the machine's speed.
+  await page.waitForFunction(() => !window.raftlight.position().playing);
 }
 
 async function startWhatIf(page: Page, { kind }: Ingredients): Promise<void> {
@@ -77,9 +79,6 @@ async function startWhatIf(page: Page, { kind }: Ingredients): Promise<void> {
     page,
     ':is(.action-servers > :not([aria-haspopup]), .action-restart):not([aria-disabled="true"])',
   );
-  // A what-if that starts while the scene plays to an answer goes on playing, and would never come to rest.
-  const isPlaying = await page.evaluate(() => window.raftlight.position().playing);
-  if (isPlaying) await clickIfPresent(page, `button:text-is("${en.scenePlayback.stopWatching}")`);
 }
 
 async function openDebugger(page: Page, { tab, list }: NonNullable<Ingredients['debugger']>): Promise<void> {

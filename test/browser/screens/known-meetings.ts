@@ -138,6 +138,19 @@ const MEETINGS: Record<string, Partial<Ingredients>> = {
     debugger: { tab: 'story', list: 'watches' },
     sizes: [[768, 1024]],
   },
+  'the debugger in a what-if below two notes': {
+    kind: 'scene',
+    address: '#/scene/too-far-behind?stop=1',
+    advances: 5,
+    answer: 'user',
+    hasWhatIf: true,
+    debugger: { tab: 'story', list: null },
+    received: { title: '', notes: ['Why does S2 not get x=1? '.repeat(12), 'And here?'] },
+    sizes: [
+      [360, 740],
+      [740, 360],
+    ],
+  },
   'a poll on an index': poll('safe-to-apply'),
   'a what-if above the timeline’s tools': {
     ...poll('two-leaders'),

@@ -194,6 +194,8 @@ export function measurePage(): Measurements {
       isMainAction:
         root === document.body &&
         element.matches(MAIN_ACTIONS) &&
+        // The choices of an answered question only show the result, and scroll with its words.
+        !element.matches('.answer[aria-disabled="true"]') &&
         !element.closest('.side-pane, .shell-place, .editor-preview'),
     };
   }

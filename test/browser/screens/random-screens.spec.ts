@@ -31,8 +31,9 @@ for (const { name, ingredients } of [...RANDOM, ...KNOWN_MEETINGS]) {
 
       for (const viewport of viewports) {
         await page.setViewportSize(viewport);
-        const isTimelineCovered = (await page.locator('dialog:modal').count()) > 0;
-        if (ingredients.isOnTimeline && !isTimelineCovered) await page.getByRole('slider').first().hover();
+        // A dialog covers the timeline, and the end of a presentation has none.
+        const timeline = page.locator('body:not(:has(dialog:modal))').getByRole('slider').first();
+        if (ingredients.isOnTimeline && (await timeline.isVisible())) await timeline.hover();
         const measurements = await measure(page);
         const faults = auditScreen(measurements);
         const path = `.cache/random-screens/${name.replaceAll(' ', '-')}-${viewport.width}x${viewport.height}.png`;

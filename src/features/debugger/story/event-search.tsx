@@ -187,7 +187,7 @@ function useFocusOnRequest(
 interface EventSearch {
   readonly scan: QueryScan & { readonly hits: readonly ListedEvent[] };
   readonly glance: SamplingSearch;
-  /** Keeps up with `scan`. Absent for a condition. */
+  /** The search of the story's rows, which keeps up with `scan`. Absent for a condition. */
   readonly rows?: RowSearch;
   readonly toListed: (hit: ListedEvent) => ListedEvent;
 }

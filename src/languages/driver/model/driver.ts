@@ -297,7 +297,7 @@ export class ScriptDriver extends RunDriver {
     return this.engine.spec.broken.length === 0 ? server.configuration : this.view().configurationOf(server);
   }
 
-  /** Lists the other voters of that configuration. */
+  /** Lists the other voters of the configuration whose majority a server counts. */
   listCountedPeers(server: Server): ServerId[] {
     return peersOf({ id: server.id, configuration: this.configurationOf(server) });
   }

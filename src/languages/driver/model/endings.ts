@@ -9,7 +9,10 @@ import { type EndingGoal, listEndingPlans, MAX_NEW_ENTRIES } from './ending-plan
 import type { Ending, EntryEndings } from './fate-types.ts';
 import { playsAll } from './procedures/advice.ts';
 
-/** Under Raft the first plan nearly always works. With a broken rule, each server may need a try. */
+/**
+ * How many plans are tried to reach an entry's ending. Under Raft the first nearly always works. With a broken rule,
+ * each server may need a try.
+ */
 const MAX_PLAYED_PLANS = 20;
 
 /** Finds the shortest lines after which an entry is committed, and those after which another takes its place. */
