@@ -103,6 +103,14 @@ const served = {
         chunkGroup(language, 8, `texts/${language}/index.ts`, `languages/script/texts/${language}/index.ts`),
       ),
       chunkGroup('what-if', 8, 'page/headline/received-changes.tsx'),
+      // The rows of requests and the panels share these with scripts, and must not wait for the driver and the parser.
+      chunkGroup(
+        'outcomes',
+        8,
+        'story/commands/outcome.ts',
+        'story/commands/tracker.ts',
+        'texts/describe/story/requests.ts',
+      ),
       // Scripts and demonstrations need these without the menus and the panels. Each further file costs a phone time.
       chunkGroup('driver', 7, 'languages/driver/model/play.ts'),
       // The menus and the panels share these with the parser, and must not wait for all of it.

@@ -41,6 +41,7 @@ const BUDGETS = [
     released: 510.2,
     ceiling: 530,
   },
+  { what: 'before the debugger opens', size: measureChunks('index', 'panels'), released: 680.9, ceiling: 730 },
   { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4409.3, ceiling: 4300 },
   { what: 'in the offline copy', size: measureOfflineCopy(), released: 3390.6, ceiling: 3200 },
 ];
