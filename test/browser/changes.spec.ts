@@ -48,7 +48,7 @@ testWithInputMethod('touch', 'saving as a file and opening it again', async (inp
   const saved = JSON.parse(readFileSync(path, 'utf8')) as unknown;
   expect(saved).toEqual(await getPageScenario(page));
   const chooser = page.waitForEvent('filechooser');
-  await input.press(inDialog(page, dialogs.share.open));
+  await input.press(page.getByRole('button', { name: dialogs.share.open, exact: true }));
   await (await chooser).setFiles(path);
   await expectStart(page);
   expect(await getPageScenario(page)).toEqual(saved);

@@ -303,7 +303,7 @@ test('a link gets a QR code that encodes it, or a message if it is too long', { 
   await page.locator('.topbar-back').click();
   await page.locator('[data-server="2"]').first().click({ button: 'right' });
   await page.getByRole('menuitem', { name: en.menus.crash }).click();
-  await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
+  // Share is still docked.
   await page.locator('summary', { hasText: en.embed.qr }).click();
   await expect(page.getByText(en.embed.qrTooLong)).toBeVisible();
 });

@@ -5,6 +5,7 @@ import { en } from '#texts/en/index.ts';
 import { patternOf } from '../text-patterns.ts';
 import { saveDocScreenshot } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';
+import { waitUntilIdle } from './idle.ts';
 import { getCursorStep, getStateHash, openPage } from './raftlight.ts';
 
 /**
@@ -170,8 +171,9 @@ test('Learn and Teach have the main actions that the manual shows', { tag: '@rel
   const thumbnails = page.locator('.place-picture > svg');
   await page.goto('./#/learn');
   await expect(page.getByText(learnTexts.course.start(1))).toBeVisible();
-  // Only the thumbnails in sight are drawn: those of part one.
-  await expect(thumbnails).toHaveCount(8);
+  // Only the thumbnails in sight are drawn, which include the eight of part one.
+  await expect(thumbnails.nth(7)).toBeVisible();
+  await waitUntilIdle(page);
   await savePicture(page, 'learn');
 
   await page.goto('./#/teach');

@@ -72,7 +72,7 @@ async function openAuthor(page: Page, { title }: { readonly title: string }): Pr
   await palette.fill(title);
   await expect(page.getByRole('option', { selected: true })).toContainText(title);
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('complementary', { name: title })).toBeVisible();
+  await expect(page.getByRole('heading', { name: title })).toBeVisible();
 }
 
 for (const language of ['en', 'zh-Hans'] as const) {

@@ -58,6 +58,8 @@ interface Moment {
   readonly isDoneAgain?: boolean;
   /** True if the action changes the cursor or the run. */
   readonly moves?: boolean;
+  /** True if an embed does not offer this action. */
+  readonly needsOwnPage?: boolean;
   /** Cleans up before the next case. */
   readonly end?: (user: User) => Promise<unknown>;
 }
@@ -115,6 +117,7 @@ const MOMENTS: readonly Moment[] = [
     name: 'the scene editor',
     action: (user) => user.command(author.title),
     shows: '.editor-outline',
+    needsOwnPage: true,
     end: (user) => user.frame.getByRole('button', { name: author.closeEditor, exact: true }).click(),
   },
   ...[`${menus.link('S1', 'S2')}: ${menus.editLink}`, `S1: ${menus.edit}`].map(dialogCase),
@@ -306,7 +309,7 @@ for (const isKept of [false, true]) {
       await expectFirst(frame);
       const user = new User(page, frame);
       await context.setOffline(isKept);
-      for (const moment of MOMENTS) {
+      for (const moment of MOMENTS.filter(({ needsOwnPage }) => !(isFramed && needsOwnPage))) {
         await test.step(moment.name, () => (isKept ? runCase(user, moment) : runCaseOffline(user, context, moment)));
       }
     });

@@ -345,7 +345,8 @@ test.describe('a whole lecture', { tag: '@release' }, () => {
         await expect(speaker.getByRole('alert')).toHaveText(words.lost);
         await takeScreenshots('lost', speaker, reloading);
         await server.start();
-        await expect(projector.locator('.class-head')).toContainText(words.answers(3));
+        await expect(projector.locator('.class-head')).toContainText(words.answers(4));
+        // The page has kept the vote of the sleeping phone, which must not count twice when that wakes up.
         await setAsleep(sleeping, false);
         await expect(projector.locator('.class-head')).toContainText(words.answers(4));
       }

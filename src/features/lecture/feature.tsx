@@ -119,8 +119,12 @@ export const lectureFeature: Feature = {
   commands: ({ kind }, { item, store, texts, why }) => {
     if (kind !== 'cluster') return [];
     const reasonIfNot = replayBlockedReason({ store, why });
+    const speaker = item('speaker', () => confirmPresenting(() => startPresenting('speaker')), { reasonIfNot });
+    // An embed never shows the editor.
+    if (isEmbedded(store)) return [speaker];
+
     return [
-      item('speaker', () => confirmPresenting(() => startPresenting('speaker')), { reasonIfNot }),
+      speaker,
       item('askHere', askHere, { reasonIfNot, mainMenu: ['run', 5] }),
       item('author', () => void withEditor((editor) => editor.openSceneEditor()), {
         reasonIfNot,

@@ -5,7 +5,7 @@ export const marks: Texts['marks'] = {
   legend: '图例',
   client: '客户端',
   newServer: '新服务器',
-  waiting: '等待中',
+  waiting: '等待',
   unknown: '未知',
   learner: '学习者',
   outside: '非成员',
