@@ -12,10 +12,6 @@ import { locateMark, locateRow } from './story-pane.ts';
 
 const { dialogs, menus, topbar } = en;
 
-function inDialog(page: Page, name: string) {
-  return page.getByRole('dialog').getByRole('button', { name, exact: true });
-}
-
 test('a past action is disabled by keyboard, and the two runs are compared side by side', { tag: '@release' }, async ({
   page,
 }) => {

@@ -201,7 +201,7 @@ test('on a laptop, the answer control of a long question is visible as soon as a
   await expect(page.getByRole('button', { name: en.quiz.commit })).toBeInViewport({ ratio: 1 });
 });
 
-test('the logo leads home, Back returns to the scene, and Learn is one tap away on a phone', {
+test('the logo leads home, Back returns to the scene, and a phone has Learn in its menu', {
   tag: '@release',
 }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -212,7 +212,8 @@ test('the logo leads home, Back returns to the scene, and Learn is one tap away 
   await expect(page).toHaveURL(/#\/$/);
   await page.goBack();
   await expect(page.locator('.topbar-title')).toHaveText('Two leaders at once');
-  await linkTo(page, 'learn').click();
+  await page.getByRole('button', { name: topbar.more, exact: true }).click();
+  await page.getByRole('menuitem', { name: topbar.places.learn }).click();
   await expectRoute(page, 'learn');
 });
 

@@ -64,7 +64,7 @@ function namedIn({
     ...(scenario.view?.stamps === undefined ? [] : events.map((said) => ({ said, in: /^text/ }))),
     ...servers.map((said) => ({ said, in: /(server|row|lane|clock)-name|st-head|^(b|span)\S* in button/ })),
     ...indexes.map((index) => ({ said: String(index), in: /column-head/ })),
-    ...values.map((said) => ({ said, in: /entry-command|column-state|st-bar-label/ })),
+    ...values.map((said) => ({ said, in: /entry-command|column-state|st-bar-label|request-label/ })),
   ];
 }
 

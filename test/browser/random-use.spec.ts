@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import * as fc from 'fast-check';
+import { author } from '#features/lecture/texts/en/author.ts';
 import { compileScript } from '#languages/script/model/compile.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { en } from '#texts/en/index.ts';
@@ -71,6 +72,13 @@ const PLAYED_KINDS: readonly Input['kind'][] = [
   'addQuestion',
 ];
 
+async function switchWorkspace(page: Page, hint: string): Promise<void> {
+  // The scene editor has a top bar of its own.
+  if (await page.locator('.lecture-editor').isVisible())
+    await page.getByRole('button', { name: author.closeEditor, exact: true }).click();
+  await page.getByTitle(hint).click();
+}
+
 async function playInput(page: Page, input: Input): Promise<void> {
   if (input.kind === 'type') await typeLine(page, input.line);
   if (input.kind === 'setServers') await changeSetting(page, settings.servers, input.count);
@@ -78,7 +86,7 @@ async function playInput(page: Page, input: Input): Promise<void> {
   if (input.kind === 'press') await page.keyboard.press(KEYS[input.key]);
   if (input.kind === 'act') await actOnServer(page, input.pick);
   if (input.kind === 'seek') await page.keyboard.press('Shift+ArrowLeft');
-  if (input.kind === 'switch') await page.getByTitle(en.topbar.hints[input.to]).click();
+  if (input.kind === 'switch') await switchWorkspace(page, en.topbar.hints[input.to]);
   if (input.kind === 'addQuestion') await runPaletteCommand(page, en.menus.askHere);
 }
 

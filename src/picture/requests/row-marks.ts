@@ -55,7 +55,9 @@ export function drawChip(row: Pick<RequestRow, 'label' | 'entry'>, { x, y }: Poi
 
   const middle = x + (width + (entry === null ? 0 : CHIP.tab)) / 2;
   const style = { anchor: 'middle', isCode: true, isStrong: true, ink: isRemoved ? 'text-2' : 'text' } as const;
-  marks.push(captionAt(middle, y, truncateWithEllipsis(row.label, CHIP.maxLetters), style));
+  marks.push(
+    captionAt(middle, y, truncateWithEllipsis(row.label, CHIP.maxLetters), { ...style, className: 'request-label' }),
+  );
   if (isRemoved) marks.push(horizontalLine(x + CHIP.tab + 3, x + width - 3, y, { stroke: 'text-2' }));
   return withMeaning({ kind: 'request', value: row.label }, marks);
 }

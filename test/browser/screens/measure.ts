@@ -233,6 +233,8 @@ export function measurePage(): Measurements {
     const blocks = listBlocks(element).map((block) => ({ name: selectorOf(block), box: boxOf(block) }));
     // A slider's handle passes over the labels of its track.
     const owner = element.closest('[role="slider"]') ?? element;
+    // Messages do not avoid each other, so the symbol of a small reply may lie under another one. Chips have their own rule.
+    const mayCover = (hit: Element): boolean => element.matches('.answer-symbol') && hit.closest('.message') !== null;
 
     return [...range.getClientRects()]
       .filter(({ width }) => width > 1)
@@ -245,7 +247,11 @@ export function measurePage(): Measurements {
           name: `${selectorOf(element)} ${quote(node.data)}`,
           box,
           ...placed,
-          coveredBy: findCover(placed.inView, (hit) => !hit.contains(element) && isOpaque(hit), owner),
+          coveredBy: findCover(
+            placed.inView,
+            (hit) => !hit.contains(element) && !mayCover(hit) && isOpaque(hit),
+            owner,
+          ),
           fontSize,
           isMiniature,
           isActionLabel: element.closest(MAIN_ACTIONS) !== null && element.closest('.next-scene-label') === null,
