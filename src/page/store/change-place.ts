@@ -3,7 +3,7 @@ import { onPageEnd } from '#scheduler/page-lifetime.ts';
 import { findLastScriptedStep } from '#timeline/source-map.ts';
 import { withDistinctNames } from './branches/branch-names.ts';
 import { releaseHiddenRuns } from './branches/hidden-runs.ts';
-import { findOriginalSceneBranch, getCurrentBranch } from './current-run.ts';
+import { findOriginalSceneBranch, getCurrentBranch, listLineage } from './current-run.ts';
 import { inCurrentMode, pickDocument, toPlace, toPlaceUpdate } from './place.ts';
 import { MAX_SYNC_SEEK_STEPS } from './playback/look-ahead.ts';
 import type { AppStoreApi } from './playback/playhead.ts';
@@ -76,7 +76,9 @@ function showDocument(store: AppStoreApi, next: RunDocument, overrides: Partial<
 
   // The story, the timeline and the editor's warnings show the whole script, wherever the cursor is.
   const scriptEnd = next.scenario.script === undefined ? 0 : findLastScriptedStep(run.spec);
-  run.extendTo({ steps: Math.max(neededSteps, scriptEnd) });
+  // What is said about a what-if starts from its fork, which may lie after the cursor.
+  const forkStep = Math.min(Math.max(...listLineage(next).map((branch) => branch.forkStep)), MAX_SYNC_SEEK_STEPS);
+  run.extendTo({ steps: Math.max(neededSteps, scriptEnd, forkStep) });
   const before = store.getState();
   const changes: Partial<AppState> = {
     firstVisit: before.firstVisit && next.source.kind === 'first',

@@ -344,6 +344,8 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     },
     shows: '.counterexample-raft',
     sizes: ['smallPhone'],
+    // The page has been scrolled past the rule and its button.
+    accepts: /^button.button.primary .* is out of sight/,
   },
   'small-protocol': { open: visit('#/scene/vector-clocks?stop=3'), shows: '.headline-next', sizes: TOUCH },
   elections: { open: finishElections, shows: '.headline', sizes: [...TOUCH, 'laptop'] },

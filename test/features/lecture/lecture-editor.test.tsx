@@ -12,9 +12,11 @@ import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import { editScript } from '#languages/script/page/editing.ts';
 import { getActiveLecture } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
+import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { togglePresentationMode } from '#page/scene/presenting.ts';
 import { savedPlaylists, savedScenes } from '#page/store/saved-work.ts';
 import { capturePlace, changePlace } from '#page/store/store.ts';
+import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { app, renderRoute, replaceFieldText } from '../../page/page.tsx';
@@ -162,6 +164,18 @@ it('keeps this tab’s branches beside a run that another tab has changed', asyn
   expect(app().sharedMoment?.title).toBe('Look');
   // A new edit would get a history entry, in place of those to which Forward leads.
   expect(app().editId).toBe(editId);
+});
+
+it('returns to the scene after a presentation that has ended in a what-if', async () => {
+  await renderEditor([scene('split-vote')]);
+  const { beats } = app().scenario;
+  act(() => enterViewMode('presentation'));
+  act(() => app().applyActions({ do: 'crash', server: 2 }));
+  act(exitPresentationMode);
+  await settle();
+
+  await userEvent.type(field(author.sceneTitle), ' here');
+  expect(savedItems()[0]?.own?.scenario.beats).toHaveLength(beats?.length ?? -1);
 });
 
 it('saves a script as it is edited, and typing into its stops edits its narration', async () => {

@@ -5,7 +5,7 @@ import { seekToStop } from '#page/scene/presenting.ts';
 import { loadScriptStops } from '#page/scene/script-stops.ts';
 import { keepEarlierRuns } from '#page/store/branches/branching.ts';
 import { undoEffects } from '#page/store/change-place.ts';
-import { isShownToOthers } from '#page/store/current-run.ts';
+import { findOriginalSceneBranch, isShownToOthers } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { createPlace, createTimeline } from '#page/store/new-place.ts';
 import { watchStore } from '#page/store/page-store.ts';
@@ -59,13 +59,17 @@ async function createEntryPlace(lectureId: string, entry: LectureEntry | undefin
   return createPlace({ scenario: loaded.value, source, fields }, language);
 }
 
-function show(entry: LectureEntry | undefined, stopIndex: number, apply: () => void): void {
+function withoutSaving(apply: () => void): void {
   showing().isActive = true;
   try {
     apply();
   } finally {
     showing().isActive = false;
   }
+}
+
+function show(entry: LectureEntry | undefined, stopIndex: number, apply: () => void): void {
+  withoutSaving(apply);
   synced().scenario = entry?.item.own?.scenario;
   if (getRunStops(appStore.getState()).length > 0) seekToStop(stopIndex);
 }
@@ -167,11 +171,19 @@ function isEdit(state: AppState, before: AppState): boolean {
   return step?.isEdit === true && !before.undoStack.includes(step) && !undoEffects.has(step);
 }
 
+/** Returns to the scene from a what-if that a presentation has left open. The next edit would otherwise save that. */
+function leaveWhatIf(): void {
+  const state = appStore.getState();
+  const scene = findOriginalSceneBranch(state);
+  if (scene !== null) withoutSaving(() => state.switchBranch(scene.id));
+}
+
 watchStore(appStore, (state, before) => {
   if (state.sceneEditor?.lectureId === undefined || showing().isActive || isShownToOthers(state)) return;
 
   const isRunChanged = state.scenario !== before.scenario || state.branches !== before.branches;
   const isUncovered = state.route === null && before.route !== null && !isRunChanged;
+  if (isShownToOthers(before)) queueMicrotask(leaveWhatIf);
   if (!isEdit(state, before) || isUncovered) void followLecture();
   else if (isRunChanged && before.source.kind !== 'slide') saveOpenScene(state, before);
 });

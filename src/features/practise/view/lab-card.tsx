@@ -71,7 +71,7 @@ function GuessForm() {
         onChange={(value) => setGuess(LAB_BROKEN_RULES.find((name) => name === value) ?? guess)}
       />
       <p role="status">{wrong !== null && lab.wrong(brokenRules[wrong])}</p>
-      <div className="live-buttons">
+      <div className="live-buttons lab-buttons">
         <Button variant="primary" onClick={commit}>
           {lab.commit}
         </Button>
