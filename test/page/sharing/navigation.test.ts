@@ -60,7 +60,7 @@ it('restores the name of a what-if when the browser goes forward from a page to 
   await tab.settle();
 
   await tab.go(-1);
-  await tab.reload();
+  expect(app().branches.map(({ name }) => name)).toEqual(['original']);
   await tab.go(1);
   expect(app().branches.map(({ name }) => name)).toEqual(['my run']);
 });
