@@ -1,5 +1,6 @@
 import '#page/styles/controls.css';
 import '#page/styles/dialogs.css';
+import './practise.css';
 import { useState } from 'react';
 import { at } from '#base/assert.ts';
 import { type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
