@@ -4,7 +4,7 @@ import './scene-drafts.ts';
 import './what-ifs/watch-presentation.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
-import { lazyComponent } from '#page/loading/lazy-component.ts';
+import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
 import { getActiveLecture, getOriginalPosition } from '#page/scene/playlist.ts';
 import { confirmPresenting, startPresenting } from '#page/scene/presenting.ts';
 import { getDisplayedQuestion } from '#page/scene/quiz.ts';
@@ -42,7 +42,7 @@ declare module '#page/store/view/view-types.ts' {
 }
 
 const Nothing = () => null;
-const TeachPage = lazyComponent(() => import('./teach-page.tsx'));
+const TeachPage = preload(lazyComponent(() => import('./teach-page.tsx')));
 const EditorScreen = lazyComponent(() => import('./editor/editor-screen.tsx'));
 const BackToEditor = lazyComponent(() => import('./editor/back-to-editor.tsx'), 'rest', Nothing);
 const Contents = lazyComponent(() => import('./contents.tsx'));

@@ -38,8 +38,10 @@ export async function scheduleEdit(edit: ScriptEdit): Promise<void> {
   typing().pending?.controller.abort();
   const controller = new AbortController();
   typing().pending = { edit: { ...edit, isTyping }, base: appStore.getState().scriptDraft, controller };
-  // A reload keeps what the store has. Capturing runs this before the listener that saves it.
-  addEventListener('pagehide', () => finishPendingEdit(), { capture: true, signal: controller.signal });
+  // A reload keeps what the store has at `pagehide`. Chromium runs the listeners of that event in the order in which
+  // they were added, even those that capture, and an iPhone sends no `beforeunload`.
+  for (const type of ['beforeunload', 'pagehide'])
+    addEventListener(type, () => finishPendingEdit(), { capture: true, signal: controller.signal });
 
   await waitForPaint();
   if (!controller.signal.aborted) await prepareDraft(edit.text, controller.signal);

@@ -57,10 +57,10 @@ it('keeps the run during a half-typed line, and then plays up to the mistake', (
   expect(savedScripts.get()[0]).toBe(text);
 });
 
-it('hands the last keystrokes to the store before a reload', async () => {
+it.each(['beforeunload', 'pagehide'])('hands the last keystrokes to the store before a reload, at %s', async (type) => {
   const text = `${TEXT}\nS2 cr`;
   const scheduled = scheduleEdit({ text, line: 5, isTyping: true });
-  dispatchEvent(new Event('pagehide'));
+  dispatchEvent(new Event(type));
   expect(getState().scriptDraft).toBe(text);
   await scheduled;
 });
