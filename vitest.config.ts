@@ -1,7 +1,7 @@
 import { defineConfig, type Plugin } from 'vitest/config';
 import type { Reporter } from 'vitest/node';
 import { scenes } from './scripts/lib/scenes.ts';
-import { formatSlowestFiles } from './scripts/lib/slowest-files.ts';
+import { printSlowestFiles } from './scripts/lib/slowest-files.ts';
 
 /** Parses SVG. A `@vitest-environment` comment would restart a worker in the middle of the Node tests. */
 const FORMATS_TEST = 'test/features/export/formats.test.ts';
@@ -60,7 +60,7 @@ const uncachedFolderImports: Plugin = {
 const slowestFiles: Reporter = {
   onTestRunEnd(modules) {
     const timings = modules.map((module) => ({ path: module.moduleId, ms: module.diagnostic().duration }));
-    console.log(formatSlowestFiles(timings));
+    printSlowestFiles(timings);
   },
 };
 

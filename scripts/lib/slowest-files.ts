@@ -8,8 +8,8 @@ export interface FileTiming {
   readonly ms: number;
 }
 
-/** Lists the test files that took longest. The timings of one file are added up. */
-export function formatSlowestFiles(timings: readonly FileTiming[]): string {
+/** Prints the test files that took longest. The timings of one file are added up. */
+export function printSlowestFiles(timings: readonly FileTiming[]): void {
   const totals = rollups(
     timings,
     (ofFile) => sum(ofFile, ({ ms }) => ms),
@@ -17,5 +17,5 @@ export function formatSlowestFiles(timings: readonly FileTiming[]): string {
   );
   const slowest = totals.toSorted(([, a], [, b]) => b - a).slice(0, LISTED_FILES);
   const rows = slowest.map(([path, ms]) => `${(ms / 1000).toFixed(0).padStart(6)} s  ${path}`);
-  return ['Slowest files:', ...rows].join('\n');
+  console.log(['Slowest files:', ...rows].join('\n'));
 }

@@ -1,5 +1,5 @@
 import type { Reporter, TestCase, TestResult } from '@playwright/test/reporter';
-import { type FileTiming, formatSlowestFiles } from './slowest-files.ts';
+import { type FileTiming, printSlowestFiles } from './slowest-files.ts';
 
 /** Ends Playwright's report with its slowest files. Its own list leaves out files whose tests run in parallel. */
 export default class SlowestSpecsReporter implements Reporter {
@@ -10,6 +10,6 @@ export default class SlowestSpecsReporter implements Reporter {
   }
 
   onEnd(): void {
-    console.log(formatSlowestFiles(this.timings));
+    printSlowestFiles(this.timings);
   }
 }
