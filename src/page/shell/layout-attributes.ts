@@ -48,6 +48,7 @@ export function useLayoutAttributes(layout: Layout, hasTwoColumns: boolean) {
     'data-main': verdicts === 'alone' ? undefined : main.active,
     'data-beside': hasPanes ? beside.map(({ active }) => active).join(' ') : undefined,
     'data-event-card': layout.hasEventCard || undefined,
+    'data-folded-actions': layout.foldsActions || undefined,
     'data-verdicts': verdicts,
     'data-unfolds': (hasPanes && main.panes.length === 1 && layout.table.canUnfold) || undefined,
     'data-headline': (layout.hasHeadline && !layout.isEnlarged) || undefined,

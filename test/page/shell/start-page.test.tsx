@@ -81,6 +81,12 @@ it.each(['', '#/run?servers=3&at=300ms', '#/scene/split-vote', '#/learn'])(
       });
     }
 
+    // While an element has the focus, jsdom sets a timer of its own at each change of the document.
+    await act(async () => {
+      (document.activeElement as HTMLElement).blur();
+      await vi.advanceTimersByTimeAsync(50);
+    });
+
     // The page ends in the middle of playback, a computation and a failing download.
     await act(async () => {
       app().play();

@@ -11,7 +11,7 @@ const SHEETS = listSourceFiles(/\.css$/).map((file) => ({
 
 /** The classes of the elements that divide the window. */
 const SHELL =
-  /\.(shell(-\w+)?|work|live(-(foot|head|asks|panels|phone|sideways|tablet|laptop|wide|projector))?|frame(-picture)?|workbench(-\w+)?|reading-column|topbar)(?![\w-])/;
+  /\.(shell(-\w+)?|work|live(-(foot|head|asks|panels|phone|sideways|tablet|laptop|wide|projector))?|two-columns|picture-column|workbench(-\w+)?|reading-column|topbar)(?![\w-])/;
 
 /** places.css has the content of route pages. */
 const LAYOUT_SHEET = /^src\/page\/shell\/(?!places)/;

@@ -6,7 +6,7 @@ import { appStore, capturePlace, changePlace } from '#page/store/store.ts';
 import type { UndoStep } from '#page/store/types.ts';
 import type { Lecture, PlaylistItem } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
-import { getStops } from '#scenario/types.ts';
+import { getStops, type Scenario } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { getLectureName } from '../lecture-names.ts';
 import { findSavedLecture, type LectureEntry, type SavedLecture, toLecture, updateLecture } from '../saved-lectures.ts';
@@ -126,9 +126,11 @@ export function keepItem(item: PlaylistItem): void {
   const { slide, own, whatIfs } = item;
   const hasSlideText = slide !== undefined && slide.title + slide.text + (slide.markdown ?? '') !== '';
   if (hasSlideText || whatIfs !== undefined) keepLecture({ title: slide?.title ?? whatIfs?.[0]?.title, list: [item] });
-  if (own === undefined) return;
+  if (own !== undefined) keepScene(own.scenario);
+}
 
-  const { scenario } = own;
+/** Saves a scene or its script in Your work. */
+export function keepScene(scenario: Scenario): void {
   if (scenario.script !== undefined && getStops(scenario).length === 0) saveScript(scenario.script.text, '');
   else savePiece(savedScenes, { text: JSON.stringify(scenario), title: scenario.title ?? '' }, '');
 }

@@ -10,6 +10,7 @@ import { beginNavigation } from '#page/store/navigation.ts';
 import { createPlace, createTimeline } from '#page/store/new-place.ts';
 import { watchStore } from '#page/store/page-store.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
+import { hasSceneWork } from '#page/store/scene/edited-scene.ts';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
@@ -26,7 +27,7 @@ import { onPageEnd, onPageStart, pageState } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { closeSceneEditor, NEW_EDITOR } from '../editor-state.ts';
 import { findSavedLecture, type LectureEntry, lectureStore } from '../saved-lectures.ts';
-import { getEditedLecture } from './lecture-changes.ts';
+import { getEditedLecture, keepScene } from './lecture-changes.ts';
 import { getOpenScenario, getSceneState, toSavedScenario } from './open-scene.ts';
 import { saveOpenScene, synced, withStoredTitle } from './save-scene.ts';
 
@@ -157,9 +158,12 @@ async function followLecture(): Promise<void> {
   if (now.scenario !== state.scenario || now.editId !== state.editId || getEditedLecture() !== lecture) return;
   if (now.route !== null) return;
 
-  if (isSameEntry && entry?.item.id !== undefined) followScene(entry, entry.item, place);
+  if (isSameEntry && entry?.item.id !== undefined) return followScene(entry, entry.item, place);
+
+  // The open item is gone. What was written in a what-if of a slide has not been stored anywhere.
+  if (hasSceneWork(now)) keepScene(getOpenScenario(now));
   // With its `runId`, the place takes over the history entry, and Forward still works.
-  else show(entry, 0, () => changePlace({ place: { ...place, runId: now.runId }, history: 'amend' }));
+  show(entry, 0, () => changePlace({ place: { ...place, runId: now.runId }, history: 'amend' }));
 }
 
 /** Whether the run has changed by an edit, and not by undo, redo or a navigation. */

@@ -61,7 +61,7 @@ function GuessForm() {
 
   return (
     <>
-      <p className="window-note">{lab.about}</p>
+      <p className="window-note lab-about">{lab.about}</p>
       <p>
         <b>{isBroken ? lab.findCause : rule === undefined ? lab.tryAnything : lab.toTry[rule]}</b>
       </p>
