@@ -69,7 +69,7 @@ async function goToMoment(page: Page, { advances, answer }: Ingredients): Promis
   if (answer === 'user') await clickIfPresent(page, 'button.answer');
   if (answer === 'poll') await pollTwice(page);
   // The scene plays to its answer. Whatever came sooner would depend on the machine's speed.
-  await page.waitForFunction(() => !window.raftlight.position().playing);
+  await page.waitForFunction(() => window.raftlight?.position().playing === false);
 }
 
 async function startWhatIf(page: Page, { kind }: Ingredients): Promise<void> {
