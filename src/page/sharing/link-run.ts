@@ -44,8 +44,11 @@ export async function* readRun(
   link: Exclude<PageLink, { kind: 'home' }>,
   context: ReadContext,
 ): Reading<LinkedRun | null> {
-  if (link.kind === 'written') return readHandwrittenLink(link, context);
-  return link.kind === 'scene' ? readSceneLink(link, context) : yield* readRunLink(link, context);
+  if (link.kind !== 'written' && link.kind !== 'scene') return yield* readRunLink(link, context);
+
+  // WebKit hands a promise that an async generator returns to `yield*` without awaiting it.
+  const read = await (link.kind === 'scene' ? readSceneLink(link, context) : readHandwrittenLink(link, context));
+  return read;
 }
 
 async function readSceneLink(link: SceneLink, context: ReadContext): Promise<Result<LinkedRun, string>> {

@@ -339,7 +339,7 @@ async function* parseRunAndMoment(
   const run = extractLinkPath('run', plain);
   if (run !== null) return yield* parseRunLink(run, compression);
   const list = extractLinkPath('list', plain);
-  if (list !== null) return parseListLink(list, compression);
+  if (list !== null) return await parseListLink(list, compression);
   // Treat as the home page: only punctuation, or a query or text fragment that the referring site appended.
   if (/^[^A-Za-z0-9?]*(?:(?:\?|:~:).*)?$/s.test(plain)) return ok({ kind: 'home' });
   return failWithLinkProblem(/^#\/(?:s|sc|sce|scen|scene|r|ru|run|lis|list)$/.test(plain) ? 'cutOff' : 'foreign');
