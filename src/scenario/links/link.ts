@@ -339,6 +339,7 @@ async function* parseRunAndMoment(
   const run = extractLinkPath('run', plain);
   if (run !== null) return yield* parseRunLink(run, compression);
   const list = extractLinkPath('list', plain);
+  // oxlint-disable-next-line typescript/return-await -- WebKit hands a returned promise to `yield*` without awaiting it
   if (list !== null) return await parseListLink(list, compression);
   // Treat as the home page: only punctuation, or a query or text fragment that the referring site appended.
   if (/^[^A-Za-z0-9?]*(?:(?:\?|:~:).*)?$/s.test(plain)) return ok({ kind: 'home' });

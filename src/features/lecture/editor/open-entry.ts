@@ -158,7 +158,10 @@ async function followLecture(): Promise<void> {
   if (now.scenario !== state.scenario || now.editId !== state.editId || getEditedLecture() !== lecture) return;
   if (now.route !== null) return;
 
-  if (isSameEntry && entry?.item.id !== undefined) return followScene(entry, entry.item, place);
+  if (isSameEntry && entry?.item.id !== undefined) {
+    followScene(entry, entry.item, place);
+    return;
+  }
 
   // The open item is gone. What was written in a what-if of a slide has not been stored anywhere.
   if (hasSceneWork(now)) keepScene(getOpenScenario(now));
