@@ -16,7 +16,7 @@ export function listProgressKeys(lecture: Lecture): string[] {
   return listItemNames(lecture.list).map((name) => `${id} ${name}`);
 }
 
-/** Saves how far an item has been read. One that is read again keeps its tick. */
+/** Saves how far an item has been read. A finished item stays marked as done when it is read again. */
 export function recordProgress(key: string, { stop, count, isDone }: ItemProgress): void {
   const known = persistedProgress.get()[key];
   if (known?.stop === stop && (known.isDone || !isDone)) return;

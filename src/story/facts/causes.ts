@@ -35,7 +35,7 @@ export function withCauses(facts: readonly StoryFact[], row: StoryRow, timeline:
 }
 
 const TRANSIT_KINDS: ReadonlySet<StoryFact['kind']> = new Set(['receives', 'replyLost', 'delayed', 'duplicated']);
-/** The results with which a request is told in its own row. */
+/** The kinds of fact that describe the result of a request in its own row. */
 const RESULT_KINDS: ReadonlySet<StoryFact['kind']> = new Set(['stores', 'erases', 'rejects', 'follows', 'stepsDown']);
 
 /** Returns the step in which the request behind an AppendEntries reply arrived, unless it is told anyway. */
