@@ -14,7 +14,7 @@ import { firstSeed, sampleSize } from '../../level.ts';
 import { app } from '../page.tsx';
 import { Tab } from '../tab.ts';
 import { ADDRESSES, INPUTS, type Input } from './inputs.ts';
-import { playInput } from './play-input.ts';
+import { playInput, removesNote } from './play-input.ts';
 import { type PlainPlace, readPlace, toJson } from './read-place.ts';
 import { LECTURE_EDITS, OPENERS, TOOL_INPUT, TOOLS, type ToolInput, WORK_FIELDS } from './tools.ts';
 
@@ -208,7 +208,8 @@ class Session {
 
     const isDeletion =
       (input.kind === 'press' && input.key.startsWith('Ctrl')) ||
-      (input.kind === 'tool' && input.name === 'removeWhatIf');
+      (input.kind === 'tool' && input.name === 'removeWhatIf') ||
+      (input.kind === 'note' && removesNote(input.pick));
     for (const token of this.tokens) {
       if (shown.includes(token) || saved.includes(token)) continue;
       if (isDeletion) this.tokens.delete(token);

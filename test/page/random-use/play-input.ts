@@ -177,6 +177,8 @@ function setUpDebugger(kind: 'follow' | 'breakpoint' | 'watch', pick: number): v
   else if ('query' in watch) setWatches(app().watches.length === 0 ? [watch.query] : []);
 }
 
+export const removesNote = (pick: number): boolean => pick % 4 === 2;
+
 /** Mostly writes a note. Otherwise removes one, or goes to the moment of one. */
 function handleNotes(pick: number): void {
   const state = app();
@@ -188,7 +190,7 @@ function handleNotes(pick: number): void {
     return editRemarks({
       notes: [...notes, { text: `Note ${pick}: <为什么>?`, ...getMomentAtCursor(state), isOwn: true }],
     });
-  if (pick % 4 === 2) return editRemarks({ notes: notes.toSpliced(notes.indexOf(note), 1) });
+  if (removesNote(pick)) return editRemarks({ notes: notes.toSpliced(notes.indexOf(note), 1) });
 
   goToNote(note);
 }
