@@ -35,7 +35,7 @@ jobs:
       options: --ipc=host # Chromium needs more shared memory than a container gets
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the compatibility tests build released commits
       - run: git config --system --add safe.directory '*'
@@ -48,7 +48,7 @@ jobs:
           TEST_LEVEL: release
           HOME: /root # Firefox does not start in a home folder that another user owns
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: screenshots-${{ strategy.job-index }}
           path: |

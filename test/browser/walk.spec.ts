@@ -1,6 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { test } from '@playwright/test';
 import type { Box } from '#picture/layout/point.ts';
+import { encodeListLink } from '#scenario/links/link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { en } from '../english.ts';
 import { patternOf } from '../text-patterns.ts';
 import { expect } from './fixture.ts';
@@ -73,6 +75,12 @@ async function followSharedLink(page: Walker): Promise<void> {
   await page.poll('raftlight.stateHash()').toBe(stateHash);
 }
 
+async function openLecture(page: Walker): Promise<void> {
+  const lecture = { list: [{ id: 'split-vote', variant: null }], title: 'Week 1' };
+  await page.open(await encodeListLink({ ...lecture, index: 0, position: null, view: {} }, deflateCompression));
+  await page.poll('raftlight.scenario().title').toBe('Split vote');
+}
+
 async function debug(page: Walker): Promise<void> {
   await page.open('#/run?at=500ms');
   const step = await page.driver.evaluate<number>('raftlight.position().step');
@@ -109,6 +117,7 @@ async function walk(driver: BrowserDriver): Promise<void> {
   try {
     await test.step('the main job', () => doMainJob(page));
     await test.step('a link', () => followSharedLink(page));
+    await test.step('a lecture’s link', () => openLecture(page));
     await test.step('a presentation', () => present(page));
     await test.step('the debugger', () => debug(page));
   } catch (error) {
