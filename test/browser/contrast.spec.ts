@@ -44,3 +44,12 @@ test('all visible text has enough contrast, in every mode and theme', async ({ p
     }
   }
 });
+
+test('the play button keeps its colours under the pointer', async ({ page }) => {
+  await openScenePage(page, '#/scene/split-vote');
+  const play = page.locator('.transport-play');
+  const background = await play.evaluate((button) => getComputedStyle(button).backgroundColor);
+
+  await play.hover();
+  await expect(play).toHaveCSS('background-color', background);
+});

@@ -129,7 +129,7 @@ test('the tutorial works as documented', { tag: '@release' }, async ({ page, con
   await test.step('share', async () => {
     await clickButton(page, topbar.share);
     const link = page.locator('input.share-link');
-    const note = 'Why can C not win?';
+    const note = 'Why can B win, but not C?';
     await page.getByPlaceholder(dialogs.share.notes.example).fill(note);
     await expect(link).toHaveValue(/#\/run.*notes=/);
     await savePicture(page, 'tutorial-share', page.getByRole('region', { name: dialogs.share.title }));

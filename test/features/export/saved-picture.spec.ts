@@ -14,6 +14,12 @@ async function openDialog(page: Page): Promise<void> {
   await page.getByRole('button', { name: en.figures.open }).click();
 }
 
+async function openAllRows(page: Page): Promise<void> {
+  const rows = page.locator('dialog summary');
+  await expect(rows.first()).toBeVisible();
+  for (const row of await rows.all()) await row.click();
+}
+
 async function save(page: Page, kind: string): Promise<{ readonly name: string; readonly bytes: Buffer }> {
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -88,7 +94,7 @@ test('a lecture is exported for a course: its questions, a handout without answe
   await page.goto('/#/teach');
   await page.getByRole('button', { name: learn.moreFor(lectures.readyMade['short-lecture'].title) }).click();
   await page.getByRole('button', { name: `${en.topbar.share}: ${lectures.readyMade['short-lecture'].title}` }).click();
-  for (const row of await page.locator('dialog summary').all()) await row.click();
+  await openAllRows(page);
   const gift = String((await save(page, quiz.saveGift)).bytes);
   const questions = gift.match(/^::/gm)?.length ?? 0;
   expect(questions).toBeGreaterThanOrEqual(await page.locator('.course-plan tbody tr').count());
@@ -131,7 +137,7 @@ test.describe('in a browser whose language has a decimal comma', () => {
       .getByRole('button', { name: `${en.topbar.share}: ${lectures.readyMade['short-lecture'].title}` })
       .click();
     await page.locator('dialog summary').first().waitFor();
-    for (const row of await page.locator('dialog summary').all()) await row.click();
+    await openAllRows(page);
     const [head] = String((await save(page, en.quiz.saveCsv)).bytes).split(/\r?\n/);
     expect(head).toMatch(/^[^,]+;[^,]+$/);
   });
