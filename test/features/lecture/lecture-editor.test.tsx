@@ -10,6 +10,7 @@ import { author } from '#features/lecture/texts/en/author.ts';
 import { labels } from '#features/lecture/texts/en/labels.ts';
 import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import { editScript } from '#languages/script/page/editing.ts';
+import { applySettings } from '#page/commands/apply-settings.ts';
 import { getActiveLecture } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
 import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
@@ -176,6 +177,18 @@ it('returns to the scene after a presentation that has ended in a what-if', asyn
 
   await userEvent.type(field(author.sceneTitle), ' here');
   expect(savedItems()[0]?.own?.scenario.beats).toHaveLength(beats?.length ?? -1);
+});
+
+it('shows a slide as it is stored after a what-if that has started at it', async () => {
+  await renderEditor([]);
+  await act(addSlide);
+  act(() => applySettings((scenario) => ({ ...scenario, seed: 3 }), 'changed'));
+  act(() => writeFromOtherTab((text) => text.replace('"title":""', '"title":"Theirs"')));
+  await settle();
+
+  act(() => app().switchBranch(1));
+  await settle();
+  expect(app().source).toMatchObject({ slide: { title: 'Theirs' } });
 });
 
 it('saves a script as it is edited, and typing into its stops edits its narration', async () => {

@@ -131,7 +131,9 @@ class Session {
     if (!hasOpened || (input.kind === 'tool' && input.name in LECTURE_EDITS)) return;
 
     this.checkOpenedPlace(input);
-    this.checkUndo(before.place);
+    // As a page that has covered the editor closes, the editor catches up with its lecture. Undo leads to that place.
+    const wasEditorCovered = before.state.route !== null && before.state.sceneEditor?.lectureId !== undefined;
+    if (!wasEditorCovered) this.checkUndo(before.place);
   }
 
   /** Back and Forward, and then a reload, lead to the same place. */

@@ -183,6 +183,7 @@ function leaveWhatIf(): void {
   const state = appStore.getState();
   const scene = findOriginalSceneBranch(state);
   if (scene !== null) withoutSaving(() => state.switchBranch(scene.id));
+  void followLecture();
 }
 
 watchStore(appStore, (state, before) => {
@@ -191,7 +192,8 @@ watchStore(appStore, (state, before) => {
   const isRunChanged = state.scenario !== before.scenario || state.branches !== before.branches;
   const isUncovered = state.route === null && before.route !== null && !isRunChanged;
   if (isShownToOthers(before)) queueMicrotask(leaveWhatIf);
-  if (!isEdit(state, before) || isUncovered) void followLecture();
+  const isBackAtSlide = state.source.kind === 'slide' && before.source.kind !== 'slide';
+  if (!isEdit(state, before) || isUncovered || isBackAtSlide) void followLecture();
   else if (isRunChanged && before.source.kind !== 'slide') saveOpenScene(state, before);
 });
 
