@@ -47,8 +47,11 @@ test.each([
   expect(describeFindings(fuzzWithoutMoves(seed, ['Retry']))).toEqual([]);
 });
 
-test('a pipeline that is switched off between two snapshots raises no false alarm', () => {
-  expect(describeFindings(fuzzRaftCluster(665))).toEqual([]);
+test.each([
+  ['a pipeline that is switched off between two snapshots', 665],
+  ['a wiped server that wins its term again and gets an old acknowledgement', 902004],
+])('%s raises no false alarm', (_, seed) => {
+  expect(describeFindings(fuzzRaftCluster(seed))).toEqual([]);
 });
 
 describe('the pinned Raft runs', () => {

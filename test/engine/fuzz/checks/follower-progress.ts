@@ -6,18 +6,28 @@ import { observeLeaders } from './leader-observer.ts';
 
 /**
  * What a leader records about each follower fits its own log. That depends on no other server's disk, so unlike the
- * monitor's invariants it is also checked after a wipe.
+ * monitor's invariants it is also checked after a wipe. A wiped server that wins the same term again is not judged,
+ * because it cannot tell the responses to its two leaderships apart.
  */
 export const followerProgress: Check = {
   name: 'followerProgress',
   assumes: ['serversFollowRaft'],
-  start: ({ report }) =>
-    observeLeaders(() => ({ id, config }, leader) => {
-      for (const follower of followersOf(leader)) {
-        const clause = findBrokenClause(leader, follower, config.maxInFlight);
-        if (clause !== null) report(`S${id} about S${follower}: ${describeProgress(leader, follower)}`, clause);
-      }
-    }),
+  start({ report }) {
+    const leaderships = new Set<string>();
+
+    return observeLeaders((election) => {
+      const leadership = `S${election.id} in term ${election.is.currentTerm}`;
+      if (leaderships.has(leadership)) return () => undefined;
+      leaderships.add(leadership);
+
+      return ({ id, config }, leader) => {
+        for (const follower of followersOf(leader)) {
+          const clause = findBrokenClause(leader, follower, config.maxInFlight);
+          if (clause !== null) report(`S${id} about S${follower}: ${describeProgress(leader, follower)}`, clause);
+        }
+      };
+    });
+  },
 };
 
 function readProgress({ matchIndex, nextIndex, awaiting, inFlight, log }: Leader, follower: ServerId) {
