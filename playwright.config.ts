@@ -85,7 +85,12 @@ export default defineConfig({
     {
       name: 'headless',
       testIgnore: NEEDS_FULL_BROWSER,
-      use: { ...headless, contextOptions: { reducedMotion: 'reduce' } },
+      use: {
+        ...headless,
+        contextOptions: { reducedMotion: 'reduce' },
+        // Otherwise `vite preview` compresses every file anew for each test.
+        extraHTTPHeaders: { 'Accept-Encoding': 'identity' },
+      },
     },
     { name: 'firefox', testMatch: firefoxTests, use: firefox ?? {} },
   ],
