@@ -105,6 +105,11 @@ describe.each(sampleCases(SAMPLE_CLUSTERS, 4, 'release'))('the report about %s',
   });
 });
 
+it.each([1, 3])('takes no shuffled lines of one second for a term that goes back, seed %i', (seed) => {
+  const { findings } = analyzeSampleLogs(damageLogs(loadSampleLogs('etcd-journald'), 'lines are out of order', seed));
+  expect(findings.map(({ type }) => type)).not.toContain('termWentBack');
+});
+
 // Logs of servers that never reached each other reveal nothing about their clock offsets.
 it.each(SAMPLE_CLUSTERS.filter((cluster) => cluster !== 'etcd-certificates'))(
   'the report about %s has no caveats, as nothing is missing',

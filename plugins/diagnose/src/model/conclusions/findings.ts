@@ -1,9 +1,8 @@
-import { US_PER_SECOND } from '#base/time.ts';
 import { getClockSkewBound, NEGLIGIBLE_CLOCK_SKEW_US } from '../evidence/clocks.ts';
 import { type ClusterLogEvent, isEventType, sliceByTime } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';
 import { type ServerKey, sumElectionLineCounts, toUniqueLineLocations } from '../recording.ts';
-import { findTermFalls } from '../safety/term-falls.ts';
+import { findTermFalls, isFallInOrder } from '../safety/term-falls.ts';
 import type { LogSafetyReport } from '../safety/violations.ts';
 import { isSilentWrite } from './absences.ts';
 import type { LostElectionStreak } from './lost-elections.ts';
@@ -40,13 +39,12 @@ export function findUnprovenTermFalls(
   { recording, clocksAheadUs }: LogEvidence,
   safety: LogSafetyReport,
 ): LogFinding[] {
-  return findTermFalls(recording).flatMap(({ server, from, to, before, after }): LogFinding[] => {
-    if (after.atUs === null || before.atUs === null) return [];
-    const isInOrder = after.atUs - before.atUs > (after.fact.type === 'stateRead' ? 0 : US_PER_SECOND);
+  return findTermFalls(recording).flatMap((fall): LogFinding[] => {
+    const { server, from, to, before, after } = fall;
     const isViolation = safety.violations.some(
       (violation) => violation.type === 'termFell' && violation.server === server && violation.from === from,
     );
-    if (!isInOrder || isViolation) return [];
+    if (after.atUs === null || !isFallInOrder(fall, recording) || isViolation) return [];
 
     const us = after.atUs - (clocksAheadUs.get(server) ?? 0);
     const evidence = toUniqueLineLocations(before, after);

@@ -9,7 +9,7 @@ import {
   toUniqueLineLocations,
 } from '../recording.ts';
 import { isLeaderOnlyMessage } from './elections.ts';
-import { findTermFalls } from './term-falls.ts';
+import { findTermFalls, isFallInOrder } from './term-falls.ts';
 import {
   createLoggedViolation,
   type LoggedViolation,
@@ -125,9 +125,10 @@ export function* checkTermsNeverDecrease({ observations }: ParsedClusterLogs): G
 
 /** Checks that etcd restarts with a term that it had time to save. A simulated disk may be slow without a line. */
 export function* checkTermSurvivesRestart(recording: ParsedClusterLogs): Generator<LoggedViolation> {
-  for (const { server, from, to, before, after, keptLog, hadTimeToSave } of findTermFalls(recording)) {
+  for (const fall of findTermFalls(recording)) {
+    const { server, from, to, before, after, keptLog, hadTimeToSave } = fall;
     const isEtcd = recording.files[after.file]?.format === 'etcd';
-    if (isEtcd && keptLog && hadTimeToSave && after.atUs !== before.atUs)
+    if (isEtcd && keptLog && hadTimeToSave && isFallInOrder(fall, recording))
       yield createLoggedViolation({ type: 'termFell', from, to, server }, before, after);
   }
 }

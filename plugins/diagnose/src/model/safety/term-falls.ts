@@ -62,6 +62,16 @@ export function findTermFalls({ observations }: ParsedClusterLogs): TermFall[] {
   return falls;
 }
 
+/**
+ * Whether the lower term was certainly logged after the higher one. Lines within a second may be out of order, unless a
+ * restart lies between them and their timestamps are precise.
+ */
+export function isFallInOrder({ before, after }: TermFall, { files }: ParsedClusterLogs): boolean {
+  if (after.atUs === null || before.atUs === null) return false;
+  const isPreciseRestart = after.fact.type === 'stateRead' && files[after.file]?.isCoarse === false;
+  return after.atUs - before.atUs > (isPreciseRestart ? 0 : US_PER_SECOND);
+}
+
 function showsDiskTrouble({ fact }: LogObservation): boolean {
   return (fact.type === 'slow' && fact.what !== 'apply') || (fact.type === 'stopped' && fact.why === 'diskFull');
 }
