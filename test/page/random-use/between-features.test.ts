@@ -79,6 +79,19 @@ it("leads back to the script from a what-if's link, which does not have the orig
   expect([getCurrentRun(app()).kind, listNoteKinds().at(-1)]).toEqual(['script', '5 done']);
 });
 
+it("adds a question to the moment of a script's what-if, and undo returns to that what-if", async () => {
+  await openScript(WRITE);
+  await play({ kind: 'switch', to: 'watch' }, { kind: 'override', pick: 0 });
+  const { moment, work } = observe();
+
+  await play({ kind: 'addQuestion' });
+  expect(observe().moment.stateHash).toBe(moment.stateHash);
+  expect(getStops(app().scenario)).toMatchObject([{ question: { en: '' } }]);
+
+  pressKey('Ctrl Z');
+  expect(observe()).toMatchObject({ moment, work });
+});
+
 it('writes the clicks that came before the script chunk as lines, in order', async () => {
   await openScript('S1 wins');
   const peek = vi.spyOn(scriptRuntimePort, 'peek').mockReturnValue(null);

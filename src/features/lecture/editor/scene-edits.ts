@@ -8,7 +8,7 @@ import { openTool } from '#page/scene/tools.ts';
 import { findForkStep } from '#page/scene/what-if-changes.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
-import { findOriginalSceneBranch, getCurrentRun, isSceneDraft } from '#page/store/current-run.ts';
+import { findOriginalSceneBranch, getCurrentRun, isSceneDraft, listLineage } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
@@ -120,6 +120,9 @@ function getCursorPosition(): TriggerJson {
 export function addStopAtCursor(asks: boolean): void {
   appStore.getState().pause();
   openSceneEditor('stopEditor');
+  // A what-if becomes the scene by getting a stop, but a detour cannot.
+  if (listLineage(appStore.getState()).some(({ isDetour }) => isDetour)) returnToScene();
+
   const state = appStore.getState();
   const stops = getStops(state.scenario);
   const here = getStopAtCursor(state);
@@ -128,7 +131,7 @@ export function addStopAtCursor(asks: boolean): void {
   const edited = asks && stop.question === undefined ? { ...stop, ...BLANK_QUESTION } : stop;
   const sorted = sortStops(currentTimeline(state), [...listSenderStops(state), ...stops.toSpliced(index, 1, edited)]);
   lastSceneEdit().id = null;
-  if (edited !== stops[index] && !changeScene({ stops: sorted })) return;
+  if (edited !== stops[index] && !changeShownScenario({ stops: sorted })) return;
 
   // The line of a script is a stop too, and the new one follows it at the same moment.
   if (here !== null && !stops.includes(here)) seekToStop(toRunStopIndex(appStore.getState(), sorted.indexOf(edited)));
@@ -247,11 +250,15 @@ function applySceneEdit(state: AppState, scenario: Scenario): void {
   lastSceneEdit().id = appStore.getState().editId;
 }
 
-/** Applies an edit to the open scenario. If the result is invalid, reports why and returns false. */
-export function changeScene(
-  change: Pick<Scenario, 'title' | 'secret'> & { readonly stops?: readonly StopJson[] },
-): boolean {
+type SceneChange = Pick<Scenario, 'title' | 'secret'> & { readonly stops?: readonly StopJson[] };
+
+/** Applies an edit to the open scene. If the result is invalid, reports why and returns false. */
+export function changeScene(change: SceneChange): boolean {
   returnToScene();
+  return changeShownScenario(change);
+}
+
+function changeShownScenario(change: SceneChange): boolean {
   const state = appStore.getState();
   const { stops = getStops(state.scenario), ...settings } = change;
   const parsed = parseScenario(withStopsOrNone({ ...state.scenario, ...settings }, stops));
