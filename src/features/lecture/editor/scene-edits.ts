@@ -120,7 +120,7 @@ function getCursorPosition(): TriggerJson {
 export function addStopAtCursor(asks: boolean): void {
   appStore.getState().pause();
   openSceneEditor('stopEditor');
-  // A what-if becomes the scene by getting a stop, but a detour cannot.
+  // Adding a stop turns a what-if into the scene. A detour is an unrelated run, so return to the scene first.
   if (listLineage(appStore.getState()).some(({ isDetour }) => isDetour)) returnToScene();
 
   const state = appStore.getState();

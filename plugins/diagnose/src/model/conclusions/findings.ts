@@ -2,7 +2,7 @@ import { getClockSkewBound, NEGLIGIBLE_CLOCK_SKEW_US } from '../evidence/clocks.
 import { type ClusterLogEvent, isEventType, sliceByTime } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';
 import { type ServerKey, sumElectionLineCounts, toUniqueLineLocations } from '../recording.ts';
-import { findTermFalls, isFallInOrder } from '../safety/term-falls.ts';
+import { findTermFalls, isTermFallCertain } from '../safety/term-falls.ts';
 import type { LogSafetyReport } from '../safety/violations.ts';
 import { isSilentWrite } from './absences.ts';
 import type { LostElectionStreak } from './lost-elections.ts';
@@ -44,7 +44,7 @@ export function findUnprovenTermFalls(
     const isViolation = safety.violations.some(
       (violation) => violation.type === 'termFell' && violation.server === server && violation.from === from,
     );
-    if (after.atUs === null || !isFallInOrder(fall, recording) || isViolation) return [];
+    if (after.atUs === null || !isTermFallCertain(fall, recording) || isViolation) return [];
 
     const us = after.atUs - (clocksAheadUs.get(server) ?? 0);
     const evidence = toUniqueLineLocations(before, after);

@@ -9,7 +9,7 @@ import {
   toUniqueLineLocations,
 } from '../recording.ts';
 import { isLeaderOnlyMessage } from './elections.ts';
-import { findTermFalls, isFallInOrder } from './term-falls.ts';
+import { findTermFalls, isTermFallCertain } from './term-falls.ts';
 import {
   createLoggedViolation,
   type LoggedViolation,
@@ -128,7 +128,7 @@ export function* checkTermSurvivesRestart(recording: ParsedClusterLogs): Generat
   for (const fall of findTermFalls(recording)) {
     const { server, from, to, before, after, keptLog, hadTimeToSave } = fall;
     const isEtcd = recording.files[after.file]?.format === 'etcd';
-    if (isEtcd && keptLog && hadTimeToSave && isFallInOrder(fall, recording))
+    if (isEtcd && keptLog && hadTimeToSave && isTermFallCertain(fall, recording))
       yield createLoggedViolation({ type: 'termFell', from, to, server }, before, after);
   }
 }

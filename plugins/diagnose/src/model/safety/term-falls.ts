@@ -66,7 +66,7 @@ export function findTermFalls({ observations }: ParsedClusterLogs): TermFall[] {
  * Whether the lower term was certainly logged after the higher one. Lines within a second may be out of order, unless a
  * restart lies between them and their timestamps are precise.
  */
-export function isFallInOrder({ before, after }: TermFall, { files }: ParsedClusterLogs): boolean {
+export function isTermFallCertain({ before, after }: TermFall, { files }: ParsedClusterLogs): boolean {
   if (after.atUs === null || before.atUs === null) return false;
   const isPreciseRestart = after.fact.type === 'stateRead' && files[after.file]?.isCoarse === false;
   return after.atUs - before.atUs > (isPreciseRestart ? 0 : US_PER_SECOND);
