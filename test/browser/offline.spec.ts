@@ -249,13 +249,16 @@ test('an old browser is told that it is too old, not to check the connection', {
   const page = await browser.newPage();
   await page.addInitScript('delete Map.groupBy');
   await page.route('**/assets/*.js', (route) => route.abort());
-  for (const url of [baseURL ?? '', pathToFileURL(SINGLE).href]) {
-    await page.goto(url);
-    await expect(page.getByRole('alert')).toHaveText(
-      /^This browser is too old .* Chrome or Edge 123, Firefox 127, Safari 17\.4/,
-    );
-    await expect(page.locator('#late')).toHaveCSS('display', 'none');
-  }
+  const tooOld = /^This browser is too old .* Chrome or Edge 123, Firefox 127, Safari 17\.4/;
+
+  await page.goto(baseURL ?? '');
+  await expect(page.getByRole('alert')).toHaveText(tooOld);
+  await expect(page.locator('#late')).toHaveCSS('display', 'none');
+
+  // The single file contains its script, so the page starts below the message, as far as it can.
+  await page.goto(pathToFileURL(SINGLE).href);
+  await expect(page.locator('#late')).toHaveCount(0);
+  await expect(page.getByRole('alert').first()).toHaveText(tooOld);
   await page.close();
 });
 
