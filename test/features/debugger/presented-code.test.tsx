@@ -7,6 +7,7 @@ import PresentedCode from '#features/debugger/code/presented-code.tsx';
 import { runCodeTest } from '#features/find-run/model/code/run-test.ts';
 import { type CodeSubject, getCodeSubject } from '#features/find-run/model/code/subject.ts';
 import { showTest } from '#features/find-run/state/example-run.ts';
+import { addStopAtCursor } from '#features/lecture/editor/scene-edits.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { openPane } from '#page/layout/panes.ts';
@@ -105,4 +106,17 @@ it.each([
   returnToOriginal();
   expect(app().scenario).toEqual(lecture);
   expect(app().cursor.step).toBe(5);
+});
+
+it('adds a question to the lecture, at its own moment, while an example interrupts it', async () => {
+  await present(REFUSAL_STOP);
+  const { cursor, scenario: lecture } = app();
+  removeCodeLine('vote.timer');
+  await expect.poll(() => app().scenario.code, { timeout: 60_000 }).toBeDefined();
+  showTest(runToCompletion(runCodeTest('oneCommand', getCodeSubject(app().scenario) as CodeSubject)));
+  expect(app().cursor).not.toEqual(cursor);
+
+  addStopAtCursor(true);
+  expect(app().scenario).toEqual({ ...lecture, beats: [expect.objectContaining({ question: { en: '' } })] });
+  expect(app().cursor).toEqual(cursor);
 });
