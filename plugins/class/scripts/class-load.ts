@@ -18,6 +18,8 @@ import { createPollScreen, createQuestionView, LECTURER_KEY, OTHER_LECTURER_KEY,
 
 const PHONES = Math.min(1_000, Number(process.argv[2] ?? 400));
 const INVALID_REQUEST_COUNT = 10_000;
+/** The memory that a class may add to the idle server's, which depends on Node and on the size of the whole CLI. */
+const MAX_ADDED_MB = 30;
 const TICKS_PER_SECOND = 100;
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const LETTERS = createQuestionView('letters', ['Yes', 'No', 'Perhaps']);
@@ -32,6 +34,7 @@ const VIEWS = [
 const dice = new RandomStream(1);
 // Uses the packaged CLI, because a bundle of the sources includes a source map that takes 37 MB of memory.
 const server = await new ClassServerProcess('lib/raftlight.js').start();
+const idleMb = readResourceUsage().peakMb;
 const allPhones: SimulatedPhone[] = [];
 
 function report(what: string, holds: boolean, figures: string): void {
@@ -108,6 +111,7 @@ async function checkFiveQuestions(phones: readonly SimulatedPhone[]) {
   const asked = [];
   for (const [index, view] of VIEWS.entries()) asked.push(await ask(phones, `question ${index}`, view));
   const { seconds, peakMb } = readResourceUsage();
+  const addedMb = peakMb - idleMb;
   const percent = (100_000 * (seconds - before.seconds)) / (performance.now() - startMs);
   const times = phones.flatMap(({ answerTimesMs }) => answerTimesMs).sort((a, b) => a - b);
   const p95 = times[Math.floor(0.95 * times.length)] ?? Infinity;
@@ -115,8 +119,8 @@ async function checkFiveQuestions(phones: readonly SimulatedPhone[]) {
   const right = asked.filter(({ isRight }) => isRight).length;
   report(
     `${phones.length} phones, 5 questions of 3 kinds`,
-    right === 5 && seenMs < 3_500 && p95 < 100 && percent < 15 && peakMb < 120,
-    `${right} of 5 counts right, seen within ${(seenMs / 1000).toFixed(2)} s, answer p95 ${p95.toFixed(1)} ms, ${percent.toFixed(1)} % of a core, ${peakMb.toFixed(0)} MB`,
+    right === 5 && seenMs < 3_500 && p95 < 100 && percent < 15 && addedMb < MAX_ADDED_MB,
+    `${right} of 5 counts right, seen within ${(seenMs / 1000).toFixed(2)} s, answer p95 ${p95.toFixed(1)} ms, ${percent.toFixed(1)} % of a core, ${idleMb.toFixed(0)} MB idle and ${addedMb.toFixed(0)} MB more under load`,
   );
 }
 
