@@ -8,6 +8,7 @@ import { listCourseSteps } from '#features/learn/course.ts';
 import { isStepDone, listAnswerResults } from '#features/learn/step-result.ts';
 import { listOwnLectures, toLecture } from '#features/lecture/saved-lectures.ts';
 import { labRulesFoundByUser } from '#features/practise/state/found-rules.ts';
+import { getRuleEditor } from '#features/rules/state/editor-store.ts';
 import { leaveEditor } from '#languages/script/page/leaving.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { locateNote } from '#page/scene/note-moments.ts';
@@ -235,7 +236,7 @@ describe('a tab of version 0.14.0 that reloads into this version', () => {
 
   it('has the editor of its exercise', async () => {
     await reloadTabOfRelease(TABS_OF_0_14.rule);
-    expect(app().ruleEditor).toMatchObject({ name: 'win', source: app().scenario.rules?.win, isExercise: true });
+    expect(getRuleEditor(app())).toMatchObject({ name: 'win', source: app().scenario.rules?.win, isExercise: true });
   });
 
   it('has the scene editor with its open stop', async () => {

@@ -11,6 +11,7 @@ import { labels } from '#features/learn/texts/en/labels.ts';
 import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import { findTaskByNameOrNumber } from '#features/practise/model/tasks.ts';
 import { messages as practiseTexts } from '#features/practise/texts/en/index.ts';
+import { getRuleEditor } from '#features/rules/state/editor-store.ts';
 import { saveAnswerResult } from '#page/scene/answers.ts';
 import { getPlaylistLinkView, openLecture } from '#page/scene/playlist.ts';
 import LivePicture from '#page/shell/live-picture.tsx';
@@ -62,7 +63,7 @@ it('counts the answers, tasks and rules that are already stored', async () => {
   expect(screen.getByTitle(step(kinds.scene, 'Same log, same state', results.missed))).toHaveTextContent('✗');
   expect(screen.getByRole('button', { name: en.learn.askAgain(1) })).toBeVisible();
   await userEvent.click(screen.getByRole('button', { name: en.course.goOn(3) }));
-  await expect.poll(() => app().ruleEditor?.name).toBe('win');
+  await expect.poll(() => getRuleEditor(app())?.name).toBe('win');
 });
 
 it('goes on after a task that was skipped, without calling it done', async () => {
