@@ -18,7 +18,7 @@ import { createPollScreen, createQuestionView, LECTURER_KEY, OTHER_LECTURER_KEY,
 
 const PHONES = Math.min(1_000, Number(process.argv[2] ?? 400));
 const INVALID_REQUEST_COUNT = 10_000;
-/** The memory that a class may add to the idle server's, which depends on Node and on the size of the whole CLI. */
+/** The most memory that a class may add. Idle memory is excluded, because Node and the size of the CLI determine it. */
 const MAX_ADDED_MB = 30;
 const TICKS_PER_SECOND = 100;
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
