@@ -33,17 +33,17 @@ function measureOfflineCopy(): number {
 
 /** In kB. A ceiling is a budget with room for a release's growth. Update `released` with each release. */
 const BUDGETS = [
-  { what: 'before the controls work', size: measureChunks('index'), released: 350.4, ceiling: 362 },
-  { what: 'before a run link opens', size: measureChunks('index', 'links'), released: 441.4, ceiling: 480 },
+  { what: 'before the controls work', size: measureChunks('index'), released: 361.5, ceiling: 368 },
+  { what: 'before a run link opens', size: measureChunks('index', 'links'), released: 456.1, ceiling: 486 },
   {
     what: 'before any other link opens',
     size: measureChunks('index', 'links', 'story'),
-    released: 510.2,
-    ceiling: 530,
+    released: 527.8,
+    ceiling: 536,
   },
-  { what: 'before the debugger opens', size: measureChunks('index', 'panels'), released: 680.9, ceiling: 730 },
-  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4409.3, ceiling: 4300 },
-  { what: 'in the offline copy', size: measureOfflineCopy(), released: 3390.6, ceiling: 3200 },
+  { what: 'before the debugger opens', size: measureChunks('index', 'panels'), released: 707.6, ceiling: 730 },
+  { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4040.2, ceiling: 4300 },
+  { what: 'in the offline copy', size: measureOfflineCopy(), released: 3121.4, ceiling: 3300 },
 ];
 
 for (const { what, size, released, ceiling } of BUDGETS) {

@@ -24,6 +24,7 @@ export const RELEASES = [
   '941c5397f',
   'f09974880',
   '0760ba453',
+  'e521e76a1',
 ];
 
 /** Returns whether a release is `first` or a later one. */
