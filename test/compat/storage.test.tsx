@@ -22,6 +22,7 @@ import { persistedPanes } from '#page/store/view/pane-choice.ts';
 import { persistedPreferences } from '#page/store/view/preferences.ts';
 import { takeWayBack } from '#page/store/ways-back.ts';
 import { app, playUntilPaused } from '../page/page.tsx';
+import { listTexts } from '../page/saved-work.ts';
 import { Tab } from '../page/tab.ts';
 import { startTestPage } from '../page/test-page.ts';
 import STORED_BY_0_6 from './records/4b3821f9-storage.json' with { type: 'json' };
@@ -60,7 +61,7 @@ describe.each([
   it('keeps the preferences, the panes and the recent scripts', () => {
     expect(persistedPreferences.get().theme).toBe('dark');
     expect(persistedPanes.get().isDebuggerOpen).toBe(true);
-    expect(savedScripts.get()).toEqual(['# My draft\nsay: A leader is elected.\nS1 wins']);
+    expect(listTexts(savedScripts)).toEqual(['# My draft\nsay: A leader is elected.\nS1 wins']);
   });
 
   it('opens the script of a playlist with a stop for each line, and without a notice', async () => {
@@ -85,7 +86,7 @@ it.each([
   fillStorage(stored);
   dispatchEvent(new StorageEvent('storage'));
   expect(listOwnLectures().map(({ entries }) => entries.length)).toEqual([2]);
-  expect(savedScripts.get()).toContainEqual(expect.stringMatching(/time passes$/));
+  expect(listTexts(savedScripts)).toContainEqual(expect.stringMatching(/time passes$/));
   expect(labRulesFoundByUser.get()).toEqual(['forgetVoteOnRestart', 'skipConsistencyCheck']);
   expect(persistedPanes.get().sidePanes).toEqual(['code']);
 });
@@ -142,9 +143,10 @@ it('keeps the programs, scripts and scenes of version 0.11.0, and the progress a
   await startTestPage();
 
   expect(findProgram(EXERCISE_PROGRAM_ID)).toMatchObject({ text, ranText: code, title: 'Build Raft, step 4' });
-  expect(savedPrograms.get().filter(({ id }) => id === undefined)).toEqual(pieces.filter((each) => each.text !== text));
-  expect(savedScenes.get()).toEqual(JSON.parse(STORED_BY_0_11.scenes));
-  expect(savedScripts.get()).toEqual(JSON.parse(STORED_BY_0_11.scripts));
+  const others = savedPrograms.get().filter(({ id }) => id !== EXERCISE_PROGRAM_ID);
+  expect(others).toMatchObject(pieces.filter((each) => each.text !== text));
+  expect(savedScenes.get()).toMatchObject(JSON.parse(STORED_BY_0_11.scenes));
+  expect(listTexts(savedScripts)).toEqual(JSON.parse(STORED_BY_0_11.scripts));
   expect(buildProgress.get()).toEqual(progress);
 });
 
@@ -160,9 +162,9 @@ it('keeps the programs of version 0.12.0 with their earlier versions, its script
   fillStorage(STORED_BY_0_12);
   await startTestPage();
 
-  expect(savedPrograms.get()).toEqual(JSON.parse(STORED_BY_0_12.programs));
+  expect(savedPrograms.get()).toMatchObject(JSON.parse(STORED_BY_0_12.programs));
   expect(findProgram(EXERCISE_PROGRAM_ID)?.earlier?.[0]?.text).toContain('# My first try');
-  expect(savedScripts.get()).toEqual(JSON.parse(STORED_BY_0_12.scripts));
+  expect(listTexts(savedScripts)).toEqual(JSON.parse(STORED_BY_0_12.scripts));
   expect(buildProgress.get()).toEqual({ step: 4, passedStep: 4, editedSteps: [2, 4] });
 });
 
@@ -189,9 +191,9 @@ it('keeps the programs, scripts and scenes of version 0.14.0, and its progress i
   fillStorage(STORED_BY_0_14);
   await startTestPage();
 
-  expect(savedPrograms.get()).toEqual(JSON.parse(STORED_BY_0_14.programs));
-  expect(savedScripts.get()).toEqual(JSON.parse(STORED_BY_0_14.scripts));
-  expect(savedScenes.get()).toEqual(JSON.parse(STORED_BY_0_14.scenes));
+  expect(savedPrograms.get()).toMatchObject(JSON.parse(STORED_BY_0_14.programs));
+  expect(listTexts(savedScripts)).toEqual(JSON.parse(STORED_BY_0_14.scripts));
+  expect(savedScenes.get()).toMatchObject(JSON.parse(STORED_BY_0_14.scenes));
   expect(buildProgress.get()).toEqual(JSON.parse(STORED_BY_0_14.build));
 });
 

@@ -18,7 +18,7 @@ it.each(['first-election', 'old-term-trap'])("keeps the ID of %s's poll through 
   appStore.getState().applyActions({ do: 'crash', server: 2 });
   returnToOriginal();
   // A reload gives the scenario new objects, for which nothing is cached.
-  appStore.getState().amendRun((now) => ({ ...now, scenario: structuredClone(now.scenario) }));
+  appStore.getState().reviseRun((_, now) => ({ ...now, scenario: structuredClone(now.scenario) }), 'amend');
   expect(getPollId()).toBe(before);
 });
 

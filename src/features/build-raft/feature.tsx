@@ -37,7 +37,7 @@ function openLab(): void {
   void session.load().then(({ openOwnWork }) => openOwnWork());
 }
 
-function openProgram(text: string, id: string | undefined): void {
+function openProgram(text: string, id: string): void {
   if (id === EXERCISE_PROGRAM_ID) void session.load().then(({ replaceLabProgram }) => replaceLabProgram(text));
 }
 

@@ -23,7 +23,7 @@ function tryOwnBug(rule?: RuleName): void {
 }
 
 /** The exercise opens its own program. */
-function openProgram(text: string, id: string | undefined): void {
+function openProgram(text: string, id: string): void {
   if (id !== EXERCISE_PROGRAM_ID) void editActions.load().then((loaded) => loaded.openProgram(text, id));
 }
 

@@ -4,6 +4,7 @@ import { type Annotation, type EditorState, type Extension, Transaction } from '
 import { BlockType, EditorView, keymap, lineNumbers, placeholder, type ViewUpdate } from '@codemirror/view';
 import { useLayoutEffect, useRef } from 'react';
 import { clamp } from '#base/clamp.ts';
+import { findChange } from '#base/find-change.ts';
 import {
   acceptFirstCompletion,
   EDITING_KEYS,
@@ -14,11 +15,10 @@ import {
 } from '#features/debugger/code/editing/editor-setup.ts';
 import { searchRuleLines } from '#languages/script/describe/rule-search.ts';
 import { normalizeLineBreaks } from '#languages/script/model/source-lines.ts';
-import { endTypedEdit } from '#languages/script/page/editing.ts';
+import { editScriptRecord, endTypedEdit } from '#languages/script/page/editing.ts';
 import { getMoment } from '#languages/script/page/inserting.ts';
 import { finishPendingEdit, followCaret, hasPendingEdit, scheduleEdit } from '#languages/script/page/typing.ts';
 import { useElementSize } from '#page/hooks/use-size.ts';
-import { findChange, saveScript } from '#page/store/saved-work.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { isPresentationMode } from '#page/store/selectors.ts';
 import { appStore } from '#page/store/store.ts';
@@ -87,7 +87,8 @@ function reportUpdate(update: ViewUpdate, onTyping: TypingListener): void {
     const isTyping = line === lineBefore && changesOnlyLine(update, line);
     const isEnter = line === lineBefore + 1 && text.length === startState.doc.length + 1;
     onTyping(isTyping ? line : null);
-    saveScript(text, startState.doc.toString());
+    // The edit joins an undo step once it has been compiled, which a reload or another run may prevent.
+    editScriptRecord(startState.doc.toString(), text, 'skip');
     void scheduleEdit({ text, line, isTyping, playFrom: isEnter ? lineBefore : undefined });
   } else if (update.selectionSet && (line !== lineBefore || getScriptLine(appStore.getState()) === null)) {
     onTyping(null);

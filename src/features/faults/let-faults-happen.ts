@@ -30,7 +30,7 @@ export function letFaultsHappen(): void {
       ...(outcome !== null && { faultOutcome: outcome }),
     };
 
-    before.reviseRun((_, now) => keepEditedScene(withNewBranch(now, whatIf, [])), false, { firstVisit: false });
+    before.reviseRun((_, now) => keepEditedScene(withNewBranch(now, whatIf, [])), 'push', { firstVisit: false });
     before.play();
     reportLeftOutActions(before);
   });

@@ -1,7 +1,8 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { hash64 } from '#base/hash.ts';
+import { editRecord } from '#page/store/edit-record.ts';
 import { mergeLists, persistedWork } from '#page/store/persisted-work.ts';
-import { savedScenes, savePiece, saveScript } from '#page/store/saved-work.ts';
+import { NO_CONTENT, savedScenes, savedScripts, toScriptContent } from '#page/store/saved-work.ts';
 import {
   formatPlaylist,
   getItemName,
@@ -72,9 +73,11 @@ function adoptEdits(): void {
   const edits = hash64(JSON.stringify(texts));
   if (texts.length === 0 || lectureStore.get().adopted.edits === edits) return;
 
-  for (const text of texts) {
-    if (!text.startsWith('{')) saveScript(text, '');
-    else if (savedScenes.get().every((piece) => piece.text !== text)) savePiece(savedScenes, { text, title: '' }, '');
+  for (const [scene, edit] of Object.entries(storedEdits.get())) {
+    const text = String(edit);
+    const isScene = text.startsWith('{');
+    const after = isScene ? { text, title: '' } : toScriptContent(text);
+    editRecord(isScene ? savedScenes : savedScripts, { id: `edit of ${scene}`, before: NO_CONTENT, after }, 'skip');
   }
   lectureStore.update((store) => ({ ...store, adopted: { ...store.adopted, edits } }));
 }

@@ -1,11 +1,18 @@
+import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
+import { watchPlace } from '#page/store/change-place.ts';
 import { getCurrentRun, isShownToOthers } from '#page/store/current-run.ts';
+import { editRecord } from '#page/store/edit-record.ts';
+import type { PieceContent } from '#page/store/pieces.ts';
+import { getRecordId } from '#page/store/place.ts';
+import { NO_CONTENT, savedScenes } from '#page/store/saved-work.ts';
+import { hasSceneWork } from '#page/store/scene/edited-scene.ts';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
 import { currentTimeline } from '#page/store/selectors.ts';
 import { appStore } from '#page/store/store.ts';
 import type { AppState, ScenarioOrigin } from '#page/store/types.ts';
 import { isDebuggerShown } from '#page/store/view/pane-choice.ts';
 import { createFeatureFieldAction } from '#page/store/view/view-actions.ts';
-import type { StopJson } from '#scenario/types.ts';
+import { getStops, type StopJson } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 
 export type Answers = Pick<StopJson, 'choices' | 'answer' | 'tap'>;
@@ -76,3 +83,21 @@ export function closeSceneEditor(): void {
   const { draft } = begun();
   if (draft !== undefined && isSameDraft(draft.state, appStore.getState())) changeOrigin(draft.sceneOrigin);
 }
+
+function toDraftContent(state: AppState): PieceContent {
+  const { scenario } = state;
+  const [first] = getStops(scenario);
+  return {
+    text: JSON.stringify(toScenarioWithActions(scenario, currentTimeline(state))),
+    title: [scenario.title, (first?.question ?? first?.text)?.en].filter(Boolean).join(': '),
+  };
+}
+
+// A draft that is in no lecture has a record of its own in "Your work".
+watchPlace((cause, state, before) => {
+  const isOwnRecord = hasSceneWork(state) && state.sceneEditor?.lectureId === undefined;
+  if (cause !== 'edit' || !isOwnRecord || isSameDraft(state, before)) return;
+
+  const change = { before: hasSceneWork(before) ? toDraftContent(before) : NO_CONTENT, after: toDraftContent(state) };
+  editRecord(savedScenes, { id: getRecordId(state, 'scene'), ...change }, 'amend');
+});

@@ -1,6 +1,5 @@
 import './adopt-playlist.ts';
 import './progress.ts';
-import './scene-drafts.ts';
 import './what-ifs/watch-presentation.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
@@ -27,7 +26,7 @@ import { isEditorScreenShown } from './editor-state.ts';
 import { findSavedLecture } from './saved-lectures.ts';
 import { getLectureLabels } from './texts/labels.ts';
 import { getWhatIfHeadline } from './what-ifs/open-what-if.ts';
-import { withEditor } from './with-editor.ts';
+import { EditorScreen, withEditor } from './with-editor.ts';
 
 declare module '#page/store/view/view-types.ts' {
   interface DialogParams {
@@ -43,7 +42,6 @@ declare module '#page/store/view/view-types.ts' {
 
 const Nothing = () => null;
 const TeachPage = preload(lazyComponent(() => import('./teach-page.tsx')));
-const EditorScreen = lazyComponent(() => import('./editor/editor-screen.tsx'));
 const BackToEditor = lazyComponent(() => import('./editor/back-to-editor.tsx'), 'rest', Nothing);
 const Contents = lazyComponent(() => import('./contents.tsx'));
 const ContentsScreen = lazyComponent(async () => ({ default: (await import('./contents.tsx')).ContentsScreen }));
@@ -113,7 +111,7 @@ export const lectureFeature: Feature = {
     return needsCheck;
   },
   openWork: {
-    scenes: (text) => void withEditor((editor) => editor.editSavedScene(text)),
+    scenes: (text, id) => void withEditor((editor) => editor.editSavedScene(text, id)),
     playlists: (text) => void withEditor((editor) => editor.editFormerLecture(text)),
   },
   commands: ({ kind }, { item, store, texts, why }) => {

@@ -23,6 +23,7 @@ import { COURSE_PARTS } from '#scenario/library/course.ts';
 import { isSelfStudyPlaylist, type Lecture, NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { ItemPicture } from './item-picture.tsx';
 import { findReadyMade, getLectureName, READY_MADE, useLectureSummary } from './lecture-names.ts';
+import { NewLectureButton } from './new-lecture-button.tsx';
 import {
   countWaitingWhatIfs,
   getSavedLectures,
@@ -64,9 +65,7 @@ export default function TeachPage() {
             className="quiet"
             onProblem={(text) => appStore.getState().setNotice({ kind: 'problem', text })}
           />
-          <Button variant="secondary" onClick={() => void withEditor((editor) => editor.startLecture())}>
-            {texts.newLecture}
-          </Button>
+          <NewLectureButton />
         </div>
       </RoutePageHeader>
       {hasLectures && (

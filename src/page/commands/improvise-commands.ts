@@ -120,7 +120,7 @@ export function startNewCluster(scenario: Scenario, name: string, playing: boole
 
   if (isInScene || isPresentationMode(state)) {
     const cluster = createInitialDocument(scenario, { kind: 'custom' }, getTexts(state.language).shell);
-    state.reviseRun((_, now) => withDetour(now, cluster, name), false);
+    state.reviseRun((_, now) => withDetour(now, cluster, name));
   } else openTool('scene', { scenario, source: { kind: 'custom' } });
   if (playing) state.play();
 }
@@ -300,7 +300,10 @@ function createMembershipCommand(
       seekToCursor(state.cursor);
       // The user has given one command, so its actions share the variant's undo step.
       const { branchName } = context.texts.shell;
-      state.amendRun((now) => keepEditedScene(applyActionsAtCursor(now, actions, branchName, { mayJoin: true })));
+      state.reviseRun(
+        (_, now) => keepEditedScene(applyActionsAtCursor(now, actions, branchName, { mayJoin: true })),
+        'amend',
+      );
       state.play();
       onDone?.();
     });

@@ -4,20 +4,24 @@ import { Button } from '../controls/button.tsx';
 import { ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { openScriptEditor } from '../script/open.ts';
 import { OpenFileButton } from '../sharing/open-file-button.tsx';
+import { openKeptLink } from '../sharing/open-history.ts';
 import { openShareAtNote } from '../sharing/open-share.ts';
 import { downloadFile } from '../sharing/save-file.ts';
 import { resumeDraft } from '../sharing/share-draft.ts';
-import { openKeptLink } from '../sharing/url-sync.ts';
 import { downloadWorkFile } from '../sharing/work-file.ts';
 import { getFeatures } from '../store/feature.ts';
 import { useAppState } from '../store/hooks.ts';
 import { hasUnsavedWork, subscribeToUnsavedWork } from '../store/persisted-work.ts';
 import {
-  deleteEarlierVersion,
-  getPieceKey,
-  MAX_EARLIER_VERSIONS,
+  isBlankVersion,
+  listVersions,
   mergePieces,
+  type PieceVersion,
   type SavedPiece,
+  withVersions,
+} from '../store/pieces.ts';
+import {
+  MAX_EARLIER_VERSIONS,
   savedNotes,
   savedPlaylists,
   savedPrograms,
@@ -30,125 +34,82 @@ import { closeDialog } from '../store/view/open-dialog.ts';
 import { closeRoute } from '../store/view/route.ts';
 import { getDialogTexts } from './texts/index.ts';
 
-const FILE_NAMES = {
-  programs: 'raft.py',
-  scripts: 'script.raft',
-  scenes: 'scene.json',
-  rules: 'rule.txt',
-  playlists: 'lecture.raftlight.json',
-  notes: 'note.txt',
-};
-const PIECE_LISTS = {
-  programs: savedPrograms,
-  scenes: savedScenes,
-  rules: savedRules,
-  playlists: savedPlaylists,
-  notes: savedNotes,
+const KINDS = {
+  programs: { list: savedPrograms, fileName: 'raft.py' },
+  scripts: { list: savedScripts, fileName: 'script.raft' },
+  scenes: { list: savedScenes, fileName: 'scene.json' },
+  rules: { list: savedRules, fileName: 'rule.txt' },
+  playlists: { list: savedPlaylists, fileName: 'lecture.raftlight.json' },
+  notes: { list: savedNotes, fileName: 'note.txt' },
 };
 
-type WorkKind = keyof typeof FILE_NAMES;
-type ListedPiece = Pick<SavedPiece, 'text' | 'title'> & Partial<SavedPiece>;
-
-/** Deletes a piece, and returns the function that brings it back. */
-type Remove = (piece: ListedPiece) => () => void;
+type WorkKind = keyof typeof KINDS;
 
 /** Reopens the run that a draft is about, with the draft in *Share*. */
-async function resumeNotes({ link = location.hash, ...piece }: ListedPiece): Promise<void> {
+async function resumeNotes(id: string, version: PieceVersion): Promise<void> {
+  const { link = location.hash } = version;
   closeRoute();
   if (link !== location.hash && !(await openKeptLink(link))) return;
-  resumeDraft(piece);
+  resumeDraft(id, version);
   openShareAtNote();
 }
 
-function openPiece(kind: WorkKind, piece: ListedPiece, text: string): void {
+function openVersion(kind: WorkKind, id: string, version: PieceVersion): void {
   closeDialog();
-  if (kind === 'scripts') void openScriptEditor({ kind: 'text', text });
-  else if (kind === 'notes') void resumeNotes(piece);
-  else for (const { openWork } of getFeatures()) openWork?.[kind]?.(text, piece.id);
+  if (kind === 'scripts') void openScriptEditor({ kind: 'saved', id, text: version.text });
+  else if (kind === 'notes') void resumeNotes(id, version);
+  else for (const { openWork } of getFeatures()) openWork?.[kind]?.(version.text, id);
 }
 
-const removeScript: Remove = ({ text }) => {
-  const later = savedScripts.get().slice(savedScripts.get().indexOf(text) + 1);
-  savedScripts.update((texts) => texts.filter((other) => other !== text));
-  return () =>
-    savedScripts.update((texts) => {
-      const others = texts.filter((other) => other !== text);
-      const next = others.findIndex((other) => later.includes(other));
-      return others.toSpliced(next < 0 ? others.length : next, 0, text);
-    });
-};
-
-function removePiece(kind: WorkKind, piece: ListedPiece): () => void {
-  if (kind === 'scripts') return removeScript(piece);
-
-  const list = PIECE_LISTS[kind];
-  const isThis = (other: SavedPiece): boolean => getPieceKey(other) === getPieceKey(piece);
-  const removed = list.get().filter(isThis);
-  list.update((pieces) => pieces.filter((other) => !isThis(other)));
-  return () => list.update((pieces) => mergePieces(pieces, removed));
+/** Returns the versions that are worth a row: each text once, and a blank one only if there is no other. */
+function listShownVersions(piece: SavedPiece): PieceVersion[] {
+  const written = listVersions(piece).filter((version) => !isBlankVersion(version));
+  const distinct = written.filter(({ text }, index) => index === 0 || text !== written[0]?.text);
+  return distinct.length === 0 ? [piece] : distinct;
 }
 
-function removeVersion(kind: keyof typeof PIECE_LISTS, { id, earlier = [] }: ListedPiece, text: string): () => void {
-  const list = PIECE_LISTS[kind];
-  const removed = earlier
-    .filter((version) => version.text === text)
-    .map((version) => ({ ...version, ...(id && { id }) }));
-  deleteEarlierVersion(list, id, text);
-  return () => list.update((pieces) => mergePieces(pieces, removed));
-}
-
-/** A script is named by its first and its last line. */
-function toListedScript(text: string): ListedPiece {
-  return { text, title: text.trim().replace(/\n(?:.*\n)*/, ' … ') };
-}
-
-interface Row {
-  readonly piece: ListedPiece;
+interface Row<Item> {
+  readonly item: Item;
   readonly isDeleted: boolean;
-  /** Deletes the piece, or undoes that. */
+  /** Deletes the item, or undoes that. */
   readonly toggle: () => void;
 }
 
 /**
- * Returns the rows of a list of saved work. A deleted piece keeps its row while the dialog is open, so that it can come
- * back and no other row moves under the pointer.
+ * Returns the rows of a list of saved work. A deleted item keeps its row while the dialog is open, so that it can come
+ * back and no other row moves under the pointer. `remove` returns the function that brings its item back.
  */
-function useRows(pieces: readonly ListedPiece[], remove: Remove): Row[] {
-  const [deleted, setDeleted] = useState<readonly { piece: ListedPiece; index: number; undo: () => void }[]>([]);
+function useRows<Item>(
+  items: readonly Item[],
+  getKey: (item: Item) => string,
+  remove: (item: Item) => () => void,
+): Row<Item>[] {
+  const [deleted, setDeleted] = useState<readonly { item: Item; index: number; undo: () => void }[]>([]);
 
-  const keys = new Set(pieces.map(getPieceKey));
-  const missing = deleted.filter(({ piece }) => !keys.has(getPieceKey(piece))).sort((a, b) => a.index - b.index);
-  const listed = [...pieces];
-  for (const { piece, index } of missing) listed.splice(index, 0, piece);
+  const keys = new Set(items.map(getKey));
+  const missing = deleted.filter(({ item }) => !keys.has(getKey(item))).sort((a, b) => a.index - b.index);
+  const listed = [...items];
+  for (const { item, index } of missing) listed.splice(index, 0, item);
 
-  return listed.map((piece, index) => {
-    const undo = missing.find((entry) => entry.piece === piece)?.undo;
-    const toggle = undo ?? (() => setDeleted([...missing, { piece, index, undo: remove(piece) }]));
-    return { piece, isDeleted: undo !== undefined, toggle };
+  return listed.map((item, index) => {
+    const undo = missing.find((entry) => entry.item === item)?.undo;
+    const toggle = undo ?? (() => setDeleted([...missing, { item, index, undo: remove(item) }]));
+    return { item, isDeleted: undo !== undefined, toggle };
   });
 }
 
 /** Lists what the user has written in this browser. */
 export default function WorkDialog() {
   const { menus, dialogs, missing } = useFeatureTexts(getDialogTexts);
-  const programs = useSyncExternalStore(savedPrograms.subscribe, savedPrograms.get);
-  const scripts = useSyncExternalStore(savedScripts.subscribe, savedScripts.get);
-  const scenes = useSyncExternalStore(savedScenes.subscribe, savedScenes.get);
-  const rules = useSyncExternalStore(savedRules.subscribe, savedRules.get);
-  const playlists = useSyncExternalStore(savedPlaylists.subscribe, savedPlaylists.get);
-  const notes = useSyncExternalStore(savedNotes.subscribe, savedNotes.get);
   const isUnsaved = useSyncExternalStore(subscribeToUnsavedWork, hasUnsavedWork);
   const [problems, setProblems] = useState<readonly string[]>([]);
 
   return (
     <ModalDialog title={menus.work}>
       <p className="window-note">{isUnsaved ? missing.notSaved : dialogs.work.about}</p>
-      <PieceList kind="programs" pieces={programs} />
-      <PieceList kind="scripts" pieces={scripts.map(toListedScript)} />
-      <PieceList kind="scenes" pieces={scenes} />
-      <PieceList kind="rules" pieces={rules} />
-      <PieceList kind="playlists" pieces={playlists} />
-      <PieceList kind="notes" pieces={notes} />
+      {(Object.keys(KINDS) as WorkKind[]).map((kind) => (
+        <PieceList key={kind} kind={kind} />
+      ))}
       <div className="live-buttons work-file">
         <Button variant="secondary" onClick={downloadWorkFile}>
           {missing.saveWork}
@@ -161,64 +122,74 @@ export default function WorkDialog() {
   );
 }
 
-function PieceList({ kind, pieces }: { readonly kind: WorkKind; readonly pieces: readonly ListedPiece[] }) {
+function PieceList({ kind }: { readonly kind: WorkKind }) {
   const { work } = useFeatureTexts(getDialogTexts).dialogs;
-  const rows = useRows(pieces, (piece) => removePiece(kind, piece));
+  const { list } = KINDS[kind];
+  const remove = (piece: SavedPiece): (() => void) => {
+    list.update((pieces) => pieces.filter(({ id }) => id !== piece.id));
+    return () => list.update((pieces) => mergePieces(pieces, [piece]));
+  };
+  const rows = useRows(useSyncExternalStore(list.subscribe, list.get), ({ id }) => id, remove);
   if (rows.length === 0) return null;
 
   return (
     <section className="work-list" data-first>
       <h3>{work[kind]}</h3>
       <ul>
-        {rows.map((row) => (
-          <li key={getPieceKey(row.piece)}>
-            <VersionRow kind={kind} owner={row.piece} row={row} />
-            {kind !== 'scripts' && !row.isDeleted && <EarlierVersions kind={kind} piece={row.piece} />}
-          </li>
-        ))}
+        {rows.map(({ item: piece, ...row }) => {
+          const [latest = piece, ...earlier] = listShownVersions(piece);
+          return (
+            <li key={piece.id}>
+              <VersionRow kind={kind} id={piece.id} row={{ ...row, item: latest }} />
+              {!row.isDeleted && <EarlierVersions kind={kind} id={piece.id} versions={earlier} />}
+            </li>
+          );
+        })}
       </ul>
     </section>
   );
 }
 
-function EarlierVersions({ kind, piece }: { readonly kind: keyof typeof PIECE_LISTS; readonly piece: ListedPiece }) {
+interface PieceProps {
+  readonly kind: WorkKind;
+  readonly id: string;
+}
+
+function EarlierVersions({ kind, id, versions }: PieceProps & { readonly versions: readonly PieceVersion[] }) {
   const { work } = useFeatureTexts(getDialogTexts).dialogs;
-  const { earlier = [] } = piece;
-  const rows = useRows(earlier, ({ text }) => removeVersion(kind, piece, text));
+  const { list } = KINDS[kind];
+  const remove = (version: PieceVersion): (() => void) => {
+    list.update((pieces) => withVersions(pieces, id, [], version));
+    return () => list.update((pieces) => withVersions(pieces, id, [version]));
+  };
+  const rows = useRows(versions, ({ text }) => text, remove);
   if (rows.length === 0) return null;
 
+  const isAtLimit = kind === 'programs' && rows.length >= MAX_EARLIER_VERSIONS;
   return (
     <details>
-      <summary>{work.earlier(earlier.length)}</summary>
-      {rows.length >= MAX_EARLIER_VERSIONS && <p className="window-note">{work.versionLimit(MAX_EARLIER_VERSIONS)}</p>}
+      <summary>{work.earlier(versions.length)}</summary>
+      {isAtLimit && <p className="window-note">{work.versionLimit(MAX_EARLIER_VERSIONS)}</p>}
       {rows.map((row) => (
-        <VersionRow key={row.piece.text} kind={kind} owner={piece} row={row} />
+        <VersionRow key={row.item.text} kind={kind} id={id} row={row} />
       ))}
     </details>
   );
 }
 
-interface VersionRowProps {
-  readonly kind: WorkKind;
-  /** The piece whose text or earlier version the row shows. */
-  readonly owner: ListedPiece;
-  readonly row: Row;
-}
-
-function VersionRow({ kind, owner, row: { piece, isDeleted, toggle } }: VersionRowProps) {
+function VersionRow({ kind, id, row: { item, isDeleted, toggle } }: PieceProps & { readonly row: Row<PieceVersion> }) {
   const { work } = useFeatureTexts(getDialogTexts).dialogs;
   const language = useAppState((state) => state.language);
-  const { text, title, savedAtMs } = piece;
+  const { text, title, savedAtMs } = item;
   const dates = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' });
-  const date = savedAtMs === undefined ? undefined : dates.format(savedAtMs);
 
   return (
     <div className="work-row text-buttons">
-      <Button className="work-open" disabled={isDeleted} onClick={() => openPiece(kind, owner, text)}>
+      <Button className="work-open" disabled={isDeleted} onClick={() => openVersion(kind, id, item)}>
         <span>{isDeleted ? <del>{title || work.untitled}</del> : title || work.untitled}</span>{' '}
-        {date !== undefined && <small>{date}</small>}
+        {savedAtMs > 0 && <small>{dates.format(savedAtMs)}</small>}
       </Button>
-      <Button onClick={() => downloadFile(FILE_NAMES[kind], text)}>{work.download}</Button>
+      <Button onClick={() => downloadFile(KINDS[kind].fileName, text)}>{work.download}</Button>
       {/* The second click of a double click would undo the first. */}
       <Button onClick={({ detail }) => detail < 2 && toggle()}>{isDeleted ? work.undo : work.delete}</Button>
     </div>

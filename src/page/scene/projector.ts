@@ -126,7 +126,7 @@ function show({ place: stored, playback: { glide, ...playback } }: ShowMessage):
   if (received === null) return;
 
   const place = inCurrentMode(withSharedFields(received.runId === own.runId ? own : EMPTY_PLACE, received), own);
-  if (inOpenRun === null) changePlace({ place, history: 'skip' });
+  if (inOpenRun === null) changePlace({ place, cause: 'sync', history: 'skip' });
 
   const { cursor } = place;
   currentTimeline(appStore.getState()).extendTo({ steps: Math.max(cursor.step, glide?.from.step ?? 0) });

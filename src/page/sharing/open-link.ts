@@ -55,8 +55,8 @@ async function finishAfterSeek(
   if (navigation.isSuperseded()) return null;
 
   // Undo brings back what the user has changed in the meantime.
-  if (appStore.getState().editId === editId) changePlace({ place: reading.place, history: 'skip' });
-  else changePlace({ place: reading.place, history: 'push' });
+  const history = appStore.getState().editId === editId ? 'skip' : 'push';
+  changePlace({ place: reading.place, cause: 'navigation', history });
   return reading;
 }
 

@@ -346,10 +346,9 @@ export function CopyField(props: {
   };
 
   const copy = async (): Promise<void> => {
-    const copying = copyText(pendingText?.() ?? text);
-    onCopy?.();
     try {
-      await copying;
+      await copyText(pendingText?.() ?? text);
+      onCopy?.();
       closeDialog();
       appStore.getState().setNotice({ kind: 'info', text: copied });
     } catch {

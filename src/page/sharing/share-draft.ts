@@ -4,7 +4,10 @@ import { type LinkNote, MAX_NOTE_LENGTH, MAX_NOTES, type NoteMark, parseNotes } 
 import { getTexts } from '#texts/index.ts';
 import { isNarrated, narrator } from '../scene/narration.ts';
 import { findEditedNote, getMomentAtCursor, isAtNote, listNotesWithDrafts } from '../scene/note-moments.ts';
-import { type SavedPiece, savedNotes, savePiece } from '../store/saved-work.ts';
+import { editRecord } from '../store/edit-record.ts';
+import { type PieceContent, withVersions } from '../store/pieces.ts';
+import { getRecordId } from '../store/place.ts';
+import { savedNotes } from '../store/saved-work.ts';
 import { currentTimeline } from '../store/selectors.ts';
 import { appStore } from '../store/store.ts';
 import { getCurrentNamer, getScenarioTitle } from '../store/texts.ts';
@@ -26,13 +29,15 @@ export function findOwnNoteAtCursor(state: AppState): LinkNote | undefined {
   return [...state.noteDrafts, ...sent].find((note) => isAtNote(state, note));
 }
 
-/** Returns the text by which *Your work* lists a draft: its notes or, without any, its title. */
-function getDraftText({ noteDrafts, titleDraft }: ShareDraft): string {
-  return noteDrafts.map(({ text }) => text).join('\n\n') || (titleDraft ?? '');
-}
-
-function forgetSavedDraft(draft: ShareDraft): void {
-  savedNotes.update((pieces) => pieces.filter(({ text }) => text !== getDraftText(draft)));
+/** Returns a draft as *Your work* keeps it. Its text is its notes or, without any, its title. */
+function toDraftContent({ noteDrafts: notes, titleDraft: title }: ShareDraft): PieceContent {
+  const texts = notes.map(({ text }) => text);
+  return {
+    text: texts.join('\n\n') || (title ?? ''),
+    title: [title ?? '', ...texts].join(' ').trim(),
+    link: location.hash,
+    draft: { notes, title },
+  };
 }
 
 /**
@@ -40,24 +45,20 @@ function forgetSavedDraft(draft: ShareDraft): void {
  * tab.
  */
 function changeDraft(change: Partial<ShareDraft>): void {
-  const before = appStore.getState();
+  const state = appStore.getState();
   editShareDraft(change);
-
-  const after = appStore.getState();
-  const text = getDraftText(after);
-  if (text.trim() === '') return forgetSavedDraft(before);
-
-  const { noteDrafts: notes, titleDraft: title } = after;
-  const name = [title ?? '', ...notes.map((note) => note.text)].join(' ').trim();
-  // The first note goes on with a draft that had only a title.
-  if (before.noteDrafts.length === 0) forgetSavedDraft(before);
-  savePiece(savedNotes, { text, title: name, link: location.hash, draft: { notes, title } }, getDraftText(before));
+  const id = getRecordId(state, 'draft');
+  editRecord(savedNotes, { id, before: toDraftContent(state), after: toDraftContent({ ...state, ...change }) }, 'skip');
 }
 
 /** Makes a draft from *Your work* that of the open run. One that it replaces stays in that list. */
-export function resumeDraft({ text, draft }: Pick<SavedPiece, 'text' | 'draft'>): void {
-  const noteDrafts = parseNotes(draft?.notes) ?? [{ text, ...getMomentAtCursor(appStore.getState()) }];
-  editShareDraft({ noteDrafts, titleDraft: typeof draft?.title === 'string' ? draft.title : null });
+export function resumeDraft(id: string, { text, draft }: PieceContent): void {
+  const state = appStore.getState();
+  editShareDraft({
+    noteDrafts: parseNotes(draft?.notes) ?? [{ text, ...getMomentAtCursor(state) }],
+    titleDraft: typeof draft?.title === 'string' ? draft.title : null,
+    recordIds: { ...state.recordIds, draft: id },
+  });
 }
 
 export function writeTitle(titleDraft: string): void {
@@ -168,6 +169,9 @@ export function markDraftAsSent(): void {
   const { notes, sharedMoment } = withSentDraft(state);
   const withoutRoom = listNotesWithDrafts(state).slice(MAX_NOTES);
   state.editRemarks(titleDraft === null ? { notes } : { notes, sharedMoment });
-  forgetSavedDraft(state);
+
+  const saved = savedNotes.find(getRecordId(state, 'draft'));
+  // Another tab may have gone on with the draft.
+  if (saved?.text === toDraftContent(state).text) savedNotes.update((all) => withVersions(all, saved.id, [], saved));
   changeDraft({ noteDrafts: withoutRoom, titleDraft: null });
 }

@@ -9,22 +9,26 @@ import { MAX_SYNC_SEEK_STEPS } from './playback/look-ahead.ts';
 import type { AppStoreApi } from './playback/playhead.ts';
 import { cursorAt } from './playback/stepping.ts';
 import { currentTimeline, isEmbedded } from './selectors.ts';
-import type { AppState, Place, RunDocument, UndoStep } from './types.ts';
+import type { AppState, History, Place, RunDocument, UndoStep } from './types.ts';
 
 /** How the store moves from one place to another, and what that does to the undo history. */
 
 export const MAX_UNDO_DEPTH = 200;
 export const PAUSE_AND_DESELECT = { playing: false, selection: null } as const;
 
-/** What a change does to the undo history: it adds a step, continues the last one as a drag does, or leaves it alone. */
-export type History = 'push' | 'amend' | 'skip';
+/**
+ * Why the place changes. With `sync`, it catches up with work that has changed elsewhere: in another tab, or in the other
+ * window of a presentation.
+ */
+export type Cause = 'edit' | 'undo' | 'navigation' | 'sync';
 
 export type PlaceChange = {
+  readonly cause: Cause;
   readonly history: History;
   /** Further fields to set in the same update. */
   readonly overrides?: Partial<AppState> | undefined;
 } & (
-  | { /** An edit, which leaves the view as it is. */ readonly document: RunDocument }
+  | { /** Other work in the same view. */ readonly document: RunDocument }
   | {
       /** A whole place, which opens paused. */
       readonly place: Place;
@@ -33,15 +37,31 @@ export type PlaceChange = {
     }
 );
 
+type PlaceListener = (cause: Cause, state: AppState, before: AppState) => void;
+
+const listeners = new Set<PlaceListener>();
+
+/** Subscribes to all changes of place, each with its cause. Call it at the top level of a module. */
+export function watchPlace(listener: PlaceListener): void {
+  listeners.add(listener);
+}
+
 export function applyPlaceChange(store: AppStoreApi, change: PlaceChange): void {
+  const before = store.getState();
+  showChange(store, change);
+  const state = store.getState();
+  for (const listener of listeners) listener(change.cause, state, before);
+}
+
+function showChange(store: AppStoreApi, change: PlaceChange): void {
   const state = store.getState();
   const { history, overrides = {} } = change;
 
   if ('document' in change) {
     // An edit that ends the first visit changes the whole screen, so undoing it restores the whole place.
     const leavesFirstRun = overrides.firstVisit === false || change.document.source.kind !== 'first';
-    const isEdit = !(state.firstVisit && leavesFirstRun);
-    showDocument(store, change.document, { ...overrides, ...updateHistory(store, history, isEdit) });
+    const restores = state.firstVisit && leavesFirstRun ? 'place' : 'document';
+    showDocument(store, change.document, { ...overrides, ...updateHistory(store, history, restores) });
     return;
   }
 
@@ -51,7 +71,7 @@ export function applyPlaceChange(store: AppStoreApi, change: PlaceChange): void 
   // Until its first run has opened, the page holds a default one that nobody has seen.
   const isStart = state.editId === 0 && (state.isOpeningLink || place.source.kind === 'first');
   if (history === 'push') update.isOpeningLink = false;
-  showDocument(store, place, { ...update, ...updateHistory(store, isStart ? 'skip' : history, false) });
+  showDocument(store, place, { ...update, ...updateHistory(store, isStart ? 'skip' : history, 'place') });
 }
 
 /** Shows a document, in one update together with `overrides`. */
@@ -101,23 +121,24 @@ export function keepIfSticky(notice: AppState['notice']): AppState['notice'] {
   return notice?.isSticky === true ? notice : null;
 }
 
-function updateHistory(store: AppStoreApi, history: History, isEdit: boolean): Partial<AppState> {
-  if (history === 'push') return pushUndoStep(store, isEdit);
-  return history === 'amend' ? { editId: store.getState().editId } : {};
+/** Whether a change goes on with the latest undo step. */
+export function continuesUndoStep({ undoGroup }: AppState, history: History): boolean {
+  return typeof history === 'string' ? history === 'amend' : history.group === undoGroup;
 }
 
-/** Returns the update that makes the current place the one to which undo leads. */
-function pushUndoStep(store: AppStoreApi, isEdit: boolean): Partial<AppState> {
-  const { undoStack, hasForgottenUndo } = store.getState();
+function updateHistory(store: AppStoreApi, history: History, restores: UndoStep['restores']): Partial<AppState> {
+  const state = store.getState();
+  if (history === 'skip') return { undoGroup: null };
+  if (continuesUndoStep(state, history)) return { editId: state.editId };
+
+  const { undoStack, hasForgottenUndo } = state;
   return {
-    undoStack: [...undoStack, { place: readPlace(store), isEdit }].slice(-MAX_UNDO_DEPTH),
+    undoStack: [...undoStack, { place: readPlace(store), restores, records: [] }].slice(-MAX_UNDO_DEPTH),
     redoStack: [],
+    undoGroup: typeof history === 'string' ? null : history.group,
     hasForgottenUndo: hasForgottenUndo || undoStack.length === MAX_UNDO_DEPTH,
   };
 }
-
-/** What a step has changed outside the place, such as a saved lecture. Undo and redo call it before they restore the place. */
-export const undoEffects = new WeakMap<UndoStep, (isUndo: boolean) => void>();
 
 /** Undoes or redoes the top step of one stack, and puts its inverse on the other. */
 export function revertStep(store: AppStoreApi, from: 'undoStack' | 'redoStack', to: 'undoStack' | 'redoStack'): void {
@@ -125,16 +146,18 @@ export function revertStep(store: AppStoreApi, from: 'undoStack' | 'redoStack', 
   const step = state[from].at(-1);
   if (step === undefined) return;
 
-  const inverse: UndoStep = { place: readPlace(store), isEdit: step.isEdit };
-  const effect = undoEffects.get(step);
-  if (effect !== undefined) undoEffects.set(inverse, effect);
-  effect?.(from === 'undoStack');
-
+  const records = step.records.toReversed().map(({ kind, change }) => {
+    kind.revert(change);
+    return { kind, change: { id: change.id, before: change.after, after: change.before } };
+  });
+  const inverse: UndoStep = { ...step, place: readPlace(store), records };
   const stacks = { [from]: state[from].slice(0, -1), [to]: [...state[to], inverse] };
+
+  const undo = { cause: 'undo', history: 'skip' } as const;
   // The other window of a presentation may have opened another run since the edit.
-  if (step.isEdit && step.place.runId === state.runId)
-    applyPlaceChange(store, { document: step.place, history: 'skip', overrides: { ...PAUSE_AND_DESELECT, ...stacks } });
-  else applyPlaceChange(store, { place: inCurrentMode(step.place, state), history: 'skip', overrides: stacks });
+  if (step.restores === 'document' && step.place.runId === state.runId)
+    applyPlaceChange(store, { ...undo, document: step.place, overrides: { ...PAUSE_AND_DESELECT, ...stacks } });
+  else applyPlaceChange(store, { ...undo, place: inCurrentMode(step.place, state), overrides: stacks });
 }
 
 export function readPlace(store: AppStoreApi): Place {

@@ -18,7 +18,7 @@ import {
 import {
   applyPlaceChange,
   captureDocument,
-  type History,
+  continuesUndoStep,
   PAUSE_AND_DESELECT,
   type PlaceChange,
   revertStep,
@@ -37,7 +37,7 @@ import { MAX_SYNC_SEEK_STEPS } from './playback/look-ahead.ts';
 import { type AppStoreApi, clampCursorToRun } from './playback/playhead.ts';
 import { isSceneEdited, withEditedScene } from './scene/edited-scene.ts';
 import { currentTimeline, getShellTexts } from './selectors.ts';
-import type { AppActions, AppState, RunCursor, RunDocument } from './types.ts';
+import type { AppActions, AppState, History, RunCursor, RunDocument } from './types.ts';
 
 /** The actions that change the run or its branches. Each is one change of the place. */
 
@@ -47,29 +47,15 @@ export function createEditActions(store: AppStoreApi) {
       const state = store.getState();
       const place = createPlace({ scenario, source, timeline, fields }, state.language);
       const opened = source.kind === 'first' ? { ...place, ...getFirstVisitFields(state) } : place;
-      applyPlaceChange(store, { place: opened, isNew: true, history: 'push' });
+      applyPlaceChange(store, { place: opened, isNew: true, cause: 'navigation', history: 'push' });
     },
-    restartRun: () =>
-      applyPlaceChange(store, {
-        document: toRestartedRun(store, captureDocument(store)),
-        history: 'push',
-        overrides: PAUSE_AND_DESELECT,
-      }),
-    reviseRun: (revise, amends, overrides) => {
+    restartRun: () => editDocument(store, toRestartedRun(store, captureDocument(store)), 'push', PAUSE_AND_DESELECT),
+    reviseRun: (revise, history = 'push', overrides = undefined) => {
       const now = captureDocument(store);
-      const before = amends ? store.getState().undoStack.at(-1)?.place : undefined;
-      applyPlaceChange(store, {
-        document: revise(before ?? now, now),
-        history: before === undefined ? 'push' : 'amend',
-        overrides: { ...PAUSE_AND_DESELECT, ...overrides },
-      });
+      const state = store.getState();
+      const before = continuesUndoStep(state, history) ? state.undoStack.at(-1)?.place : undefined;
+      editDocument(store, revise(before ?? now, now), history, { ...PAUSE_AND_DESELECT, ...overrides });
     },
-    amendRun: (revise) =>
-      applyPlaceChange(store, {
-        document: revise(captureDocument(store)),
-        history: 'amend',
-        overrides: PAUSE_AND_DESELECT,
-      }),
     editRemarks: (change) => editLabels(store, { ...captureDocument(store), ...change }, 'push'),
     applyActions: (...actions) => applyAtCursor(store, actions),
     repeat: (action, times) => applyAtCursor(store, [action], { repeat: times }),
@@ -104,27 +90,37 @@ export function createEditActions(store: AppStoreApi) {
       })),
     undo: () => revertStep(store, 'undoStack', 'redoStack'),
     redo: () => revertStep(store, 'redoStack', 'undoStack'),
+    endUndoGroup: () => store.setState({ undoGroup: null }),
     switchBranch: (id) => {
       const next = withCurrentBranch(captureDocument(store), id);
-      if (next !== null) applyPlaceChange(store, { document: next, history: 'skip', overrides: PAUSE_AND_DESELECT });
+      if (next !== null) editDocument(store, next, 'skip', PAUSE_AND_DESELECT);
     },
     removeBranch: (id) => {
       const now = captureDocument(store);
       if (id === now.branchId) return;
       const branches = withoutBranch(now.branches, id);
       const besideId = id === now.besideId ? null : now.besideId;
-      applyPlaceChange(store, { document: { ...now, branches, besideId }, history: 'push' });
+      editDocument(store, { ...now, branches, besideId }, 'push');
     },
-    renameBranch: (id, typed, amends) => {
+    renameBranch: (id, typed, history) => {
       if (typed.trim() === '') return;
 
       const now = captureDocument(store);
       const others = now.branches.filter((branch) => branch.id !== id);
       const name = toDistinctName(typed.trim(), others);
       const branches = now.branches.map((branch) => (branch.id === id ? { ...branch, name } : branch));
-      editLabels(store, { ...now, branches }, amends ? 'amend' : 'push');
+      editLabels(store, { ...now, branches }, history);
     },
   } satisfies Partial<AppActions>;
+}
+
+function editDocument(
+  store: AppStoreApi,
+  document: RunDocument,
+  history: History,
+  overrides?: Partial<AppState>,
+): void {
+  applyPlaceChange(store, { document, cause: 'edit', history, overrides });
 }
 
 /** Shows another run at the cursor's time, and simulates it as far as the current one. */
@@ -135,14 +131,26 @@ function showEditedRun(
   toDocument: (now: RunDocument, cursor: RunCursor) => RunDocument,
 ): void {
   const now = captureDocument(store);
-  const { atUs } = now.cursor;
+  const atUs = getTimeInEditedRun(now, timeline);
   const endUs = Math.max(atUs, getCurrentBranch(now).timeline.endUs);
   timeline.extendTo({ atUs: endUs, maxSteps: MAX_SYNC_SEEK_STEPS });
 
   const cursor = clampCursorToRun(timeline, { step: timeline.index.stepAt(atUs), atUs });
   const document = withEditedScene(store.getState(), toDocument(now, cursor));
-  applyPlaceChange(store, { document, history, overrides: { ...PAUSE_AND_DESELECT, ...overrides } });
+  editDocument(store, document, history, { ...PAUSE_AND_DESELECT, ...overrides });
   if (timeline.nextAtUs <= atUs && !timeline.isFull) store.playhead.playTo({ step: Infinity, atUs }, 0, atUs);
+}
+
+/**
+ * Returns the cursor's time. An edit may anchor an action to the microsecond after its step, and one that the user has
+ * just seen happen must not end up in the future.
+ */
+function getTimeInEditedRun(now: RunDocument, edited: Timeline): number {
+  const { step, atUs } = now.cursor;
+  const { appliedActions, index } = getCurrentBranch(now).timeline;
+  const hasJustActed = appliedActions.some((applied) => applied.step <= step && index.atUs(applied.step) === atUs);
+  const isDelayed = edited.spec.actions.some(({ place }) => 'atUs' in place && place.atUs === atUs + 1);
+  return hasJustActed && isDelayed ? atUs + 1 : atUs;
 }
 
 /** If edited code has no lines for one of the actions, says so and returns true. A link with it would not open. */
@@ -172,7 +180,7 @@ function applyAtCursor(
   };
   const cursor = isSceneDraft(state) ? moveBehindTimedStop(state, now.cursor) : now.cursor;
   const edited = applyActionsAtCursor({ ...now, cursor }, actions, getShellTexts(store.getState()).branchName, options);
-  applyPlaceChange(store, { document: withEditedScene(store.getState(), edited), history: 'push' });
+  editDocument(store, withEditedScene(store.getState(), edited), 'push');
 }
 
 /**
@@ -187,7 +195,7 @@ function moveBehindTimedStop(state: AppState, { step, atUs }: RunCursor): RunCur
 
 /** An edit of notes, a title or a name, which leaves the moment and its headline as they are. */
 function editLabels(store: AppStoreApi, document: RunDocument, history: History): void {
-  applyPlaceChange(store, { document, history, overrides: { hasStepped: store.getState().hasStepped } });
+  editDocument(store, document, history, { hasStepped: store.getState().hasStepped });
 }
 
 /**

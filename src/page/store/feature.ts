@@ -14,7 +14,6 @@ import type { CommandContext, UiCommand } from './command.ts';
 import type { Disclosed, LinkContext } from './link-types.ts';
 import { createPageStore } from './page-store.ts';
 import type { Persisted } from './persisted.ts';
-import type { SavedPiece } from './saved-work.ts';
 import type { SearchEntry } from './search-entry.ts';
 import type { AppState, Place, ScenarioOrigin } from './types.ts';
 import type { PaneId } from './view/pane-choice.ts';
@@ -68,7 +67,7 @@ export interface Feature {
   readonly askBeforePresenting?: (present: () => void) => boolean;
   /** Opens a piece of "Your work" in its editor, if it is this feature's. `text` may be that of an earlier version. */
   readonly openWork?: {
-    readonly [Kind in 'programs' | 'scenes' | 'rules' | 'playlists']?: (text: string, id: SavedPiece['id']) => void;
+    readonly [Kind in 'programs' | 'scenes' | 'rules' | 'playlists']?: (text: string, id: string) => void;
   };
   /** Returns from a test or a counterexample to the user's own run. */
   readonly leaveExample?: () => void;

@@ -88,6 +88,7 @@ export const FIELDS = {
   isShareDocked: row('view', 'owner', false),
   noteDrafts: row('view', 'owner', []),
   titleDraft: row('view', 'owner', null),
+  recordIds: row('view', 'owner', {}),
 
   breakpoints: row('tab', 'recipient', []),
   watches: row('tab', 'recipient', []),
@@ -122,6 +123,7 @@ export const FIELDS = {
   progress: row('transient', 'owner', null),
   undoStack: row('transient', 'owner', []),
   redoStack: row('transient', 'owner', []),
+  undoGroup: row('transient', 'owner', null),
   hasForgottenUndo: row('transient', 'owner', false),
   viewport: row('transient', 'owner', {
     screen: 'wide',

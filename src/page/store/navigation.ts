@@ -21,7 +21,7 @@ export function beginNavigation(): Navigation {
   const open: Navigation['open'] = (place, overrides) => {
     if (isSuperseded()) return false;
     runId = place.runId;
-    changePlace({ place, isNew: true, history: 'push', overrides });
+    changePlace({ place, isNew: true, cause: 'navigation', history: 'push', overrides });
     return true;
   };
   return { isSuperseded, open };

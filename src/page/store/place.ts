@@ -16,6 +16,11 @@ export function pickDocument(snapshot: RunDocument): RunDocument {
   return pickFields(snapshot, DOCUMENT_FIELDS);
 }
 
+/** Returns the ID under which a place saves its script, its scene or its link's draft. New work is named after its run. */
+export function getRecordId({ recordIds, runId }: Place, kind: keyof Place['recordIds']): string {
+  return recordIds[kind] ?? `run-${runId}`;
+}
+
 /** Returns what the user has typed into *Share*, and not sent yet. */
 export function pickShareDrafts(place: Place): Partial<Place> {
   return pickFields(place, ['noteDrafts', 'titleDraft']);

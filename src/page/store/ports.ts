@@ -22,7 +22,7 @@ export type EditorRequest =
   | { readonly kind: 'run' }
   | { readonly kind: 'logs' }
   | { readonly kind: 'example'; readonly name: 'logs' | 'exercise' }
-  | { readonly kind: 'text'; readonly text: string };
+  | { readonly kind: 'saved'; readonly id: string; readonly text: string };
 
 /** Keeps a script's text and its run in step. */
 export interface ScriptRuntime {

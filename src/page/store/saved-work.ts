@@ -1,160 +1,144 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
+import { findChange } from '#base/find-change.ts';
+import { weakMemoize } from '#base/memoize.ts';
 import type { Persisted } from './persisted.ts';
-import { mergeLists, persistedWork, type WorkFormat } from './persisted-work.ts';
+import { mergeLists, persistedWork } from './persisted-work.ts';
+import {
+  isBlankVersion,
+  isPieceVersion,
+  mergePieces,
+  type PieceContent,
+  readPieces,
+  type SavedPiece,
+  withVersions,
+} from './pieces.ts';
+import type { RecordChange, RecordKind } from './types.ts';
 
-/**
- * "Your work": what the user has written, valid or not, the latest first. Only the user deletes a piece. A script or a
- * scene has no ID: an edit replaces the text that it started from, so two tabs that edit the same one end up with one each.
- */
-
-/** An edit that replaces more characters than this keeps the earlier text too. */
-const MAX_FORGOTTEN_LENGTH = { script: 20, piece: 200 };
+/** The lists of *Your work*: what the user has written, valid or not, the latest first. Only the user deletes a piece. */
 
 /** Each keystroke writes all programs with all their versions, so beyond this many a new one displaces the oldest. */
 export const MAX_EARLIER_VERSIONS = 20;
 
-export interface SavedPiece {
-  readonly text: string;
-  readonly title: string;
-  readonly savedAtMs: number;
-  /** Identifies a program or a rule through all its edits. Programs of older releases get one when they are opened. */
-  readonly id?: string;
-  /** For a note, the URL hash of the moment that it is about. */
-  readonly link?: string;
-  /** For notes, the whole draft: each note with its moment and mark, and the title. Older releases saved one text. */
-  readonly draft?: { readonly notes: unknown; readonly title: unknown };
-  /** A program's earlier versions, the latest first. */
-  readonly earlier?: readonly SavedPiece[];
+/** The `before` of an edit that starts from no text, and so keeps whatever is stored as an earlier version. */
+export const NO_CONTENT: PieceContent = { text: '', title: '' };
+
+type PieceStorage = Omit<Persisted<readonly SavedPiece[]>, 'getStored'>;
+
+export interface PieceList extends PieceStorage, RecordKind<PieceContent> {
+  readonly find: (id: string) => SavedPiece | undefined;
 }
 
-export function isSavedPiece(value: Partial<SavedPiece> | null): value is SavedPiece {
-  return typeof value?.text === 'string' && typeof value.title === 'string' && typeof value.savedAtMs === 'number';
+interface ListOptions {
+  /** An edit that replaces more characters than this keeps the text before it as an earlier version. */
+  readonly maxForgottenLength?: number;
+  /** Whether a piece without any text stays in the list. */
+  readonly keepsBlank?: boolean;
 }
 
-function readPieces(stored: string | null): readonly SavedPiece[] {
-  const pieces = (JSON.parse(stored ?? '[]') as Partial<SavedPiece>[]).filter(isSavedPiece);
-  return pieces.map(({ earlier, ...piece }) =>
-    Array.isArray(earlier) ? { ...piece, earlier: earlier.filter(isSavedPiece) } : piece,
-  );
+const getPieces = weakMemoize(readPieces);
+
+/** Stores pieces under a name. An item that this version cannot read is written back unchanged. */
+function createStorage(name: string): PieceStorage {
+  const editItems = (items: readonly unknown[], edit: Parameters<PieceStorage['update']>[0]): unknown[] => [
+    ...edit(getPieces(items)),
+    ...items.filter((item) => !isPieceVersion(item)),
+  ];
+  const storage = persistedWork<readonly unknown[]>(name, {
+    read: (text) => (JSON.parse(text ?? '[]') as unknown[]).filter((item) => item !== null),
+    write: JSON.stringify,
+    merge: (stored, copy) =>
+      editItems(mergeLists(copy, stored, JSON.stringify), () => mergePieces(getPieces(stored), getPieces(copy))),
+  });
+  return {
+    ...storage,
+    get: () => getPieces(storage.get()),
+    update: (edit) => storage.update((items) => editItems(items, edit)),
+  };
 }
 
-export function getPieceKey({ id, text }: Pick<SavedPiece, 'id' | 'text'>): string {
-  return id ?? text;
+function createList(storage: PieceStorage, { maxForgottenLength = 200, keepsBlank }: ListOptions = {}): PieceList {
+  const find = (id: string): SavedPiece | undefined => storage.get().find((piece) => piece.id === id);
+  const isKept = (piece: SavedPiece): boolean => keepsBlank || !isBlankVersion(piece) || Boolean(piece.earlier?.length);
+
+  const save = ({ id, before, after }: RecordChange<PieceContent>): void => {
+    const stored = find(id);
+    if (isDeepEqual({ ...stored, ...after }, stored)) return;
+
+    const { from, to } = findChange(before.text, after.text);
+    const isSmallEdit = stored?.text === before.text && to - from <= maxForgottenLength;
+    const superseded = isSmallEdit || stored?.text === after.text ? stored : undefined;
+    // An edit is later than the text that its author saw, even if the clock was set back.
+    const savedAtMs = Math.max(Date.now(), (stored?.savedAtMs ?? 0) + 1);
+    storage.update((pieces) => withVersions(pieces, id, [{ ...after, savedAtMs }], superseded).filter(isKept));
+  };
+
+  // The undone text stays as an earlier version, since redo does not last.
+  const revert = ({ id, before, after }: RecordChange<PieceContent>): void => {
+    if (find(id)?.text === after.text) save({ id, before: NO_CONTENT, after: before });
+  };
+  return { ...storage, find, save, revert };
 }
 
-function compareByRecency(one: SavedPiece, other: SavedPiece): number {
-  return other.savedAtMs - one.savedAtMs;
-}
-
-function listVersions(piece: SavedPiece): SavedPiece[] {
-  return [piece, ...(piece.earlier ?? [])];
+/** Returns a script as a piece's content. It is named by its first and its last line. */
+export function toScriptContent(text: string): PieceContent {
+  return { text, title: text.trim().replace(/\n(?:.*\n)*/, ' … ') };
 }
 
 /**
- * Adds versions to the piece with this ID. The latest becomes its text, in whatever order the writes arrive. So if two
- * tabs edit without seeing each other, as when the storage is full, the other's text stays as an earlier version.
+ * Releases up to 0.16.0 store scripts as bare texts, and would erase anything else under that name. Their texts are
+ * listed after the pieces, and each stays where it is until it is edited or deleted.
  */
-export function withVersions(
-  pieces: readonly SavedPiece[],
-  id: string,
-  added: readonly SavedPiece[],
-  outdated: readonly string[] = [],
-): readonly SavedPiece[] {
-  const stored = pieces.filter((piece) => piece.id === id).flatMap(listVersions);
-  const [latest, ...others] = [...added, ...stored.filter(({ text }) => !outdated.includes(text))]
-    .sort(compareByRecency)
-    .filter(({ text }, index, all) => all.findIndex((other) => other.text === text) === index);
-  if (latest === undefined) return pieces;
+function createScriptStorage(): PieceStorage {
+  const pieces = createStorage('scriptPieces');
+  const texts = persistedWork<readonly string[]>('scripts', {
+    read: (stored) => (JSON.parse(stored ?? '[]') as unknown[]).filter((text) => typeof text === 'string'),
+    write: JSON.stringify,
+    merge: mergeLists,
+  });
+  const toPieces = weakMemoize((bare: readonly string[]) =>
+    readPieces(bare.map((text) => ({ ...toScriptContent(text), savedAtMs: 0 }))),
+  );
+  const listAll = weakMemoize((own: readonly SavedPiece[]) =>
+    weakMemoize((bare: readonly SavedPiece[]) => {
+      // A file of work can bring back a text that has been edited since. It is then an earlier version.
+      const returned = bare.filter(({ id }) => own.some((piece) => piece.id === id));
+      return [...mergePieces(own, returned), ...bare.filter((piece) => !returned.includes(piece))];
+    }),
+  );
 
-  const earlier = others
-    .filter(({ text }) => text.trim() !== '')
-    .map(({ text, title, savedAtMs }) => ({ text, title, savedAtMs }));
-  return [{ ...latest, id, earlier }, ...pieces.filter((other) => other.id !== id)].sort(compareByRecency);
+  const update: PieceStorage['update'] = (edit) => {
+    const bare = toPieces(texts.get());
+    const edited = edit(listAll(pieces.get())(bare));
+    pieces.update((own) => edit(listAll(own)(bare)).filter((piece) => !bare.includes(piece)));
+
+    const isDeleted = ({ id }: SavedPiece): boolean => edited.every((piece) => piece.id !== id);
+    const gone = bare.filter((piece) => isDeleted(piece) || (pieces.isStored() && !edited.includes(piece)));
+    if (gone.length > 0) texts.update((all) => all.filter((text) => gone.every((piece) => piece.text !== text)));
+  };
+  return {
+    get: () => listAll(pieces.get())(toPieces(texts.get())),
+    update,
+    isStored: pieces.isStored,
+    subscribe: (listener) => {
+      const stops = [pieces.subscribe(listener), texts.subscribe(listener)];
+      return () => {
+        for (const stop of stops) stop();
+      };
+    },
+  };
 }
 
-export function mergePieces(stored: readonly SavedPiece[], copy: readonly SavedPiece[]): readonly SavedPiece[] {
-  let merged = stored;
-  for (const piece of copy) {
-    if (piece.id === undefined) merged = mergeLists(merged, [piece], getPieceKey).sort(compareByRecency);
-    else merged = withVersions(merged, piece.id, listVersions(piece));
-  }
-  return merged;
-}
+export const savedPrograms = createList(createStorage('programs'), { keepsBlank: true });
 
-const PIECES: WorkFormat<readonly SavedPiece[]> = { read: readPieces, write: JSON.stringify, merge: mergePieces };
-
-export const savedPrograms = persistedWork('programs', PIECES);
+export const savedScripts = createList(createScriptStorage(), { maxForgottenLength: 20 });
 
 /** The user's own scenes. The text of one is its scenario file. */
-export const savedScenes = persistedWork('scenes', PIECES);
+export const savedScenes = createList(createStorage('scenes'));
 
-export const savedRules = persistedWork('typedRules', PIECES);
+export const savedRules = createList(createStorage('typedRules'));
 
-/** The playlists that a copy has replaced, or that were cleared. The text of one is its file. */
-export const savedPlaylists = persistedWork('formerPlaylists', PIECES);
+/** The lectures and items that were deleted or overwritten. The text of one is its file. */
+export const savedPlaylists = createList(createStorage('formerPlaylists'));
 
 /** Drafts of links, each with all its notes. One is saved on every keystroke, and removed when its link is copied. */
-export const savedNotes = persistedWork('unsentNotes', PIECES);
-
-export const savedScripts = persistedWork<readonly string[]>('scripts', {
-  read: (stored) => (JSON.parse(stored ?? '[]') as unknown[]).filter((text) => typeof text === 'string'),
-  write: JSON.stringify,
-  merge: mergeLists,
-});
-
-/** Returns the one replacement that turns a text into another. */
-export function findChange(before: string, after: string): { from: number; to: number; insert: string } {
-  const shorter = Math.min(before.length, after.length);
-  let from = 0;
-  while (from < shorter && before[from] === after[from]) from++;
-  let kept = 0;
-  while (from + kept < shorter && before.at(-1 - kept) === after.at(-1 - kept)) kept++;
-  return { from, to: before.length - kept, insert: after.slice(from, after.length - kept) };
-}
-
-/** Returns the saved texts that an edit takes the place of. */
-export function listSupersededTexts(
-  text: string,
-  before: string,
-  maxForgottenLength = MAX_FORGOTTEN_LENGTH.piece,
-): string[] {
-  const { from, to } = findChange(before, text);
-  return to - from > maxForgottenLength ? [text] : [text, before];
-}
-
-export function saveScript(text: string, before: string): void {
-  const outdated = listSupersededTexts(text, before, MAX_FORGOTTEN_LENGTH.script);
-  savedScripts.update((saved) => {
-    const texts = [text, ...saved.filter((other) => !outdated.includes(other))];
-    return texts.filter((other) => other.trim() !== '');
-  });
-}
-
-/** Saves a piece that has no ID. `before` is the text that was edited, or empty if this is a new piece. */
-export function savePiece(
-  list: Persisted<readonly SavedPiece[]>,
-  piece: Omit<SavedPiece, 'savedAtMs'>,
-  before: string,
-): void {
-  const { text } = piece;
-  if (text.trim() === '') return;
-
-  const savedAtMs = Date.now();
-  list.update((saved) => {
-    // Arriving at another saved piece is no edit of the one before.
-    const isKnown = saved.some((other) => other.text === text);
-    const outdated = isKnown ? [text] : listSupersededTexts(text, before);
-    return [{ ...piece, savedAtMs }, ...saved.filter((other) => !outdated.includes(other.text))];
-  });
-}
-
-export function deleteEarlierVersion(
-  list: Persisted<readonly SavedPiece[]>,
-  id: string | undefined,
-  text: string,
-): void {
-  const withoutVersion = ({ earlier = [], ...piece }: SavedPiece): SavedPiece => ({
-    ...piece,
-    earlier: earlier.filter((version) => version.text !== text),
-  });
-  list.update((pieces) => pieces.map((piece) => (piece.id === id ? withoutVersion(piece) : piece)));
-}
+export const savedNotes = createList(createStorage('unsentNotes'));

@@ -150,6 +150,8 @@ export interface DebugQueries {
 export interface Place extends RunDocument, PlaceView {
   /** Drawn at random when a run opens. It lasts through edits, what-ifs and reloads. */
   readonly runId: number;
+  /** The records of *Your work* that this place has taken up. Read it with `getRecordId`. */
+  readonly recordIds: { readonly [Kind in 'script' | 'scene' | 'draft']?: string };
   /** The top of the stack of places to return to. Its place has the rest of the stack. */
   readonly wayBack: WayBack | null;
   /** The breakpoints and watches that the run's link has brought. The store lists them among the user's own too. */
@@ -166,8 +168,30 @@ export interface WayBack {
 
 export interface UndoStep {
   readonly place: Place;
-  /** Undoing an edit restores only the work. Any other step restores the whole place. */
-  readonly isEdit: boolean;
+  /** Undoing an edit restores only the document. Any other step restores the whole place. */
+  readonly restores: 'document' | 'place';
+  /** What the step has changed in saved work, oldest first. */
+  readonly records: readonly { readonly kind: RecordKind<unknown>; readonly change: RecordChange<unknown> }[];
+}
+
+/**
+ * What a change does to the undo history: it adds a step, continues the last one as a drag does, or leaves it alone.
+ * Consecutive changes of one `group`, such as the keystrokes in one field, are one step.
+ */
+export type History = 'push' | 'amend' | 'skip' | { readonly group: string };
+
+export interface RecordChange<State> {
+  readonly id: string;
+  /** The state that the user saw. Another tab may have changed the record since. */
+  readonly before: State;
+  readonly after: State;
+}
+
+/** A kind of saved work, such as scripts or lectures. Neither method may lose what another tab has written. */
+export interface RecordKind<State> {
+  save(change: RecordChange<State>): void;
+  /** Takes back a change that has been saved. */
+  revert(change: RecordChange<State>): void;
 }
 
 /** The place, its playback, and the page around it. Each field has a row in fields.ts. */
@@ -195,6 +219,8 @@ export interface AppState extends ViewState, Place, DebugQueries {
   readonly claims: readonly Query[];
   readonly undoStack: readonly UndoStep[];
   readonly redoStack: readonly UndoStep[];
+  /** The group whose next change continues the latest undo step. */
+  readonly undoGroup: string | null;
   /** Whether `undoStack` has dropped its oldest steps. */
   readonly hasForgottenUndo: boolean;
   /** Progress of the current long-running task from 0 to 1, or null if there is none. */
@@ -263,14 +289,12 @@ export interface AppActions {
   ) => void;
   /** Plays the open scenario from its start, without the user's actions and what-ifs. Undoable. */
   readonly restartRun: () => void;
-  /** Changes scenario and branches as one undo step. With `amends`, it goes on with the latest step. */
+  /** Changes scenario and branches, by default as one undo step. `before` is the document at the start of that step. */
   readonly reviseRun: (
     revise: (before: RunDocument, now: RunDocument) => RunDocument,
-    amends: boolean,
+    history?: History,
     overrides?: { readonly firstVisit: false },
   ) => void;
-  /** Changes the run without an undo step or a history entry. */
-  readonly amendRun: (revise: (now: RunDocument) => RunDocument) => void;
   /** Changes the notes or the moment's title as one undo step. */
   readonly editRemarks: (change: Partial<Pick<RunDocument, 'notes' | 'sharedMoment'>>) => void;
   readonly play: () => void;
@@ -311,11 +335,13 @@ export interface AppActions {
   readonly reviseBranch: (timeline: Timeline, forkStep: number, name: string) => void;
   readonly undo: () => void;
   readonly redo: () => void;
+  /** Makes the next change an undo step of its own, whatever its group. */
+  readonly endUndoGroup: () => void;
   readonly switchBranch: (id: number) => void;
   /** Removes a branch other than the current one. Its children are reattached to its parent. */
   readonly removeBranch: (id: number) => void;
-  /** With `amends`, it goes on with the latest undo step. An empty name changes nothing, and one that another branch has gets a number. */
-  readonly renameBranch: (id: number, name: string, amends: boolean) => void;
+  /** An empty name changes nothing, and one that another branch has gets a number. */
+  readonly renameBranch: (id: number, name: string, history: History) => void;
   /** Cancels the long-running task and stays at the position reached so far. */
   readonly stopProgress: () => void;
   readonly select: (selection: Selection | null) => void;

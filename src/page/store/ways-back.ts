@@ -18,5 +18,5 @@ export function setWayBack(wayBack: WayBack | null): void {
 export function takeWayBack(reason: WayBack['reason']): void {
   const state = appStore.getState();
   if (state.wayBack?.reason === reason)
-    changePlace({ place: inCurrentMode(state.wayBack.place, state), history: 'push' });
+    changePlace({ place: inCurrentMode(state.wayBack.place, state), cause: 'navigation', history: 'push' });
 }

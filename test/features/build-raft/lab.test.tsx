@@ -70,7 +70,7 @@ it('runs an edit in every what-if, and keeps their names and actions', async () 
   await perform(() => seekToMs(500));
   await perform(() => app().seekStep(0));
   await perform(() => applyActions({ do: 'crash', server: 3 }));
-  await perform(() => app().renameBranch(app().branchId, 'without S3', false));
+  await perform(() => app().renameBranch(app().branchId, 'without S3', 'push'));
   const readBranches = () => app().branches.map(({ name, timeline }) => [name, timeline.spec.actions.length]);
   const before = readBranches();
   expect(before).toHaveLength(2);

@@ -12,11 +12,12 @@ import ProgramEditor from '#features/debugger/code/editing/program-editor.tsx';
 import { runCode } from '#features/debugger/code/editing/run-code.ts';
 import { addStopAtCursor, changeScene } from '#features/lecture/editor/scene-edits.ts';
 import WorkDialog from '#page/dialogs/work-dialog.tsx';
-import { savedPrograms, savedScenes, savedScripts, saveScript } from '#page/store/saved-work.ts';
+import { savedPrograms, savedScenes, savedScripts } from '#page/store/saved-work.ts';
 import { whenIdle } from '#scheduler/busy.ts';
 import { en } from '../../english.ts';
 import { editCode, RAFT_CODE } from '../../languages/code/programs.ts';
 import { app, openRun } from '../../page/page.tsx';
+import { addPiece, listTexts } from '../../page/saved-work.ts';
 
 const PLAIN = { raftlight: 1, servers: 3 } as const;
 const getView = () => EditorView.findFromDOM(document.body) as EditorView;
@@ -99,8 +100,8 @@ it('keeps one piece for a draft, and says where it is when another takes its pla
 });
 
 it('drops no script, however many there are', () => {
-  for (let number = 0; number < 50; number++) saveScript(`# ${number}`, '');
-  expect(savedScripts.get()).toHaveLength(50);
+  for (let number = 0; number < 50; number++) addPiece(savedScripts, `# ${number}`);
+  expect(listTexts(savedScripts)).toHaveLength(50);
 });
 
 it('opens a scene that was left unfinished', async () => {

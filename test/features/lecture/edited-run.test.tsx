@@ -21,6 +21,7 @@ import { openLecture } from '#page/scene/playlist.ts';
 import { seekToStop, startPresenting, togglePresentationMode } from '#page/scene/presenting.ts';
 import { editActions } from '#page/store/branches/action-edit.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
+import { listVersions } from '#page/store/pieces.ts';
 import { runAnalysis } from '#page/store/run-analysis.ts';
 import { savedScenes } from '#page/store/saved-work.ts';
 import { appStore, capturePlace, changePlace } from '#page/store/store.ts';
@@ -207,14 +208,14 @@ it('keeps the title of a scene that has no stops yet', () => {
 it('keeps a newer text in "Your work" when undo or Back leads to an older one', () => {
   closeSceneEditor();
   const older = capturePlace();
-  const listTitles = () => savedScenes.get().map(({ title }) => title);
+  const listTitles = () => listVersions(at(savedScenes.get(), 0)).map(({ title }) => title);
   changeScene({ title: 'Newer' });
-  changePlace({ place: older, history: 'push' });
-  expect(listTitles()).toEqual(expect.arrayContaining(['Mine: first', 'Newer: first']));
+  changePlace({ place: older, cause: 'navigation', history: 'push' });
+  expect(listTitles()).toEqual(['Newer: first']);
 
   changeScene({ title: 'Newest' });
   app().undo();
-  expect(listTitles()).toEqual(expect.arrayContaining(['Mine: first', 'Newer: first', 'Newest: first']));
+  expect(listTitles()).toEqual(['Mine: first', 'Newest: first', 'Newer: first']);
 });
 
 it.each([

@@ -1,11 +1,21 @@
-import { act, fireEvent, screen } from '@testing-library/react';
+import { act, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
+import EditorScreen from '#features/lecture/editor/editor-screen.tsx';
 import { addScript, addSlide } from '#features/lecture/editor/item-edits.ts';
-import { deleteLecture, editCopy, editFormerLecture } from '#features/lecture/editor/lectures.ts';
-import { openSceneEditor } from '#features/lecture/editor/scene-edits.ts';
-import { listOwnLectures, toLecture, updateLecture } from '#features/lecture/saved-lectures.ts';
+import {
+  addToLecture,
+  deleteLecture,
+  editCopy,
+  editFormerLecture,
+  startLecture,
+  toOwnItem,
+} from '#features/lecture/editor/lectures.ts';
+import LibraryDialog from '#features/lecture/editor/library-dialog.tsx';
+import { goToStop, openSceneEditor } from '#features/lecture/editor/scene-edits.ts';
+import { NewLectureButton } from '#features/lecture/new-lecture-button.tsx';
+import { findSavedLecture, listOwnLectures, toLecture, updateLecture } from '#features/lecture/saved-lectures.ts';
 import { author } from '#features/lecture/texts/en/author.ts';
 import { labels } from '#features/lecture/texts/en/labels.ts';
 import { lectures } from '#features/lecture/texts/en/lectures.ts';
@@ -114,6 +124,58 @@ it('keeps a range at its stops when an earlier stop is deleted', async () => {
   expect(savedItems()[0]?.selection).toEqual({ from: 2, to: 5 });
 });
 
+it('keeps a range at a blank stop while one types there', async () => {
+  const beats = [10, 20, 30].map((afterStep) => ({ afterStep, text: { en: '' } }));
+  const item = toOwnItem({ raftlight: 1, servers: 3, title: 'Blank', beats });
+  await renderEditor([{ ...item, selection: { from: 2 } }]);
+  await userEvent.type(field(author.text), 'Two');
+
+  const [{ selection, own } = item] = savedItems();
+  expect([selection, own?.scenario.beats?.map(({ text }) => text.en)]).toEqual([{ from: 2 }, ['', 'Two', '']]);
+});
+
+it('undoes the typing in one stop at a time', async () => {
+  await renderEditor([scene('first-election')]);
+  for (const index of [0, 1, 2]) {
+    act(() => goToStop(index));
+    await userEvent.type(at(screen.getAllByRole('textbox', { name: author.notes }), 0), ' zz');
+  }
+  await undo();
+  const stops = savedItems()[0]?.own?.scenario.beats?.slice(0, 3);
+  expect(stops?.map(({ notes }) => notes?.en.endsWith('zz') === true)).toEqual([true, true, false]);
+});
+
+it('takes a word processor’s soft line break for a line break', async () => {
+  await renderEditor([scene('split-vote')]);
+  fireEvent.change(field(author.text), { target: { value: 'One\vTwo' } });
+  expect([savedItems()[0]?.own?.scenario.beats?.[0]?.text.en, app().sceneEditor?.problems]).toEqual(['One\nTwo', []]);
+});
+
+it('keeps an empty lecture open when another is started', async () => {
+  await startLecture();
+  const { lectureId } = app().sceneEditor ?? {};
+  addToLecture(scene('lease'));
+  await settle();
+  expect([app().sceneEditor?.lectureId, findSavedLecture(lectureId)?.entries]).toEqual([lectureId, []]);
+});
+
+it('keeps a title that is typed before the editor has loaded, and adds a double-clicked scene once', async () => {
+  const { unmount } = render(<NewLectureButton />);
+  fireEvent.click(screen.getByRole('button', { name: lectures.newLecture }));
+  fireEvent.change(document.activeElement ?? document.body, { target: { value: 'Week' } });
+  await expect.poll(() => app().sceneEditor?.lectureId).toBeDefined();
+  unmount();
+  render(<EditorScreen />);
+  await settle();
+  await userEvent.keyboard(' 1');
+  expect(saved().title).toBe('Week 1');
+
+  render(<LibraryDialog />);
+  await userEvent.dblClick(at(screen.getAllByRole('button', { name: /Split vote/, hidden: true }), 0));
+  await settle();
+  expect(listIds()).toEqual(['split-vote']);
+});
+
 it('repeats, moves and removes items, and undoes each', async () => {
   await renderEditor([scene('lease'), scene('ring')]);
   await click(author.repeat);
@@ -135,7 +197,7 @@ it('never overwrites newer work with a place that Back leads to', async () => {
   const older = capturePlace();
   await userEvent.type(field(author.sceneTitle), ' new');
 
-  act(() => changePlace({ place: older, history: 'push' }));
+  act(() => changePlace({ place: older, cause: 'navigation', history: 'push' }));
   await settle();
   expect([savedItems()[0]?.own?.scenario.title, app().scenario.title]).toEqual(Array(2).fill('Split vote old new'));
 });
@@ -155,7 +217,7 @@ it('follows another tab, and undo leaves that tab’s work alone', async () => {
 it('keeps this tab’s branches beside a run that another tab has changed', async () => {
   await renderEditor([scene('split-vote')]);
   await userEvent.type(field(author.sceneTitle), ' here');
-  act(() => app().renameBranch(app().branchId, 'my try', false));
+  act(() => app().renameBranch(app().branchId, 'my try', 'push'));
   act(() => app().editRemarks({ sharedMoment: { title: 'Look', branchId: app().branchId, cursor: app().cursor } }));
   const { editId } = app();
   act(() => writeFromOtherTab((text) => text.replace('"raftlight":1', '"raftlight":1,"clients":3')));

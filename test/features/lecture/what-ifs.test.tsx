@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
 import Contents from '#features/lecture/contents.tsx';
 import EditorScreen from '#features/lecture/editor/editor-screen.tsx';
-import { keepWhatIf } from '#features/lecture/editor/item-edits.ts';
+import { keepWhatIf, selectStops } from '#features/lecture/editor/item-edits.ts';
 import { editCopy } from '#features/lecture/editor/lectures.ts';
 import { openEntry } from '#features/lecture/editor/open-entry.ts';
 import LecturePosition from '#features/lecture/lecture-position.tsx';
@@ -236,4 +236,20 @@ it('pauses at its outcome after an interruption, and the scene’s row in the co
   expect(app().playUntil?.step).toBe(endStep);
   await click(/When is a command done/);
   expect(getCurrentRun(app()).kind).toBe('scene');
+});
+
+it('marks a what-if whose stop is outside the range, and offers it last until the lecturer has placed it', async () => {
+  await keepOne(1);
+  selectStops(savedEntry().key, () => ({ from: 3 }));
+  await openLecture(toLecture(saved()), 0);
+  seekToStop(0);
+  expect(listOfferedWhatIfs(app())).toEqual([]);
+
+  await openEntry(saved().id);
+  render(<EditorScreen />);
+  await settle();
+  expect(screen.getByText(author.stopLost)).toBeInTheDocument();
+  await click(author.leaveAtStop);
+  expect(savedItems()[0]?.whatIfs).toMatchObject([{ stop: 3 }]);
+  expect(screen.queryByText(author.stopLost)).toBeNull();
 });

@@ -7,10 +7,11 @@ import { solvedRules } from '#features/rules/state/solved-rules.ts';
 import WorkDialog from '#page/dialogs/work-dialog.tsx';
 import { savedRules } from '#page/store/saved-work.ts';
 import { app } from '../../page/page.tsx';
+import { listAllTexts } from '../../page/saved-work.ts';
 import { Tab } from '../../page/tab.ts';
 
 const getSource = () => getRuleEditor(app())?.source;
-const listSaved = () => savedRules.get().map(({ text }) => text);
+const listSaved = () => listAllTexts(savedRules);
 
 let tab: Tab;
 beforeEach(async () => {

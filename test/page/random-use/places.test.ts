@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { omit } from '#base/omit.ts';
 import { listOwnLectures, toLecture } from '#features/lecture/saved-lectures.ts';
 import { narrator } from '#page/scene/narration.ts';
@@ -7,6 +8,7 @@ import { discloseLecture } from '#page/sharing/disclosure.ts';
 import { isShownToOthers } from '#page/store/current-run.ts';
 import { selectQueries } from '#page/store/place.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
+import { savedNotes, savedRules, savedScenes, savedScripts } from '#page/store/saved-work.ts';
 import { appStore } from '#page/store/store.ts';
 import { closeRoute } from '#page/store/view/route.ts';
 import { formatPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
@@ -16,7 +18,16 @@ import { Tab } from '../tab.ts';
 import { ADDRESSES, INPUTS, type Input } from './inputs.ts';
 import { playInput, removesNote } from './play-input.ts';
 import { type PlainPlace, readPlace, toJson } from './read-place.ts';
-import { LECTURE_EDITS, OPENERS, TOOL_INPUT, TOOLS, type ToolInput, WORK_FIELDS } from './tools.ts';
+import {
+  ALIKE_INPUT,
+  LECTURE_EDITS,
+  NEW_WORK,
+  OPENERS,
+  TOOL_INPUT,
+  TOOLS,
+  type ToolInput,
+  WORK_FIELDS,
+} from './tools.ts';
 
 /**
  * Plays random sequences through every tool, and types a unique token into each field that holds work. No token may be
@@ -44,6 +55,7 @@ const ANY_INPUT = fc.oneof<fc.WeightedArbitrary<AnyInput>[]>(
   { weight: 9, arbitrary: fc.oneof(...INPUTS) },
   { weight: 6, arbitrary: TOOL_INPUT },
   { weight: 3, arbitrary: fc.constant({ kind: 'write' }) },
+  { weight: 3, arbitrary: ALIKE_INPUT },
   { weight: 1, arbitrary: fc.constant({ kind: 'otherTab' }) },
   { weight: 1, arbitrary: fc.constantFrom(...LINKS).map((address) => ({ kind: 'open', address })) },
   { weight: 2, arbitrary: fc.constantFrom<Input>({ kind: 'reload' }, { kind: 'back' }, { kind: 'press', key: 'R' }) },
@@ -128,7 +140,7 @@ class Session {
 
     const isUndo = input.kind === 'press' && input.key.startsWith('Ctrl');
     const hasOpened = readPlace()['runId'] !== before.place['runId'] && !isUndo && input.kind !== 'reload';
-    if (!hasOpened || (input.kind === 'tool' && input.name in LECTURE_EDITS)) return;
+    if (!hasOpened || input.kind === 'writeAlike' || (input.kind === 'tool' && input.name in LECTURE_EDITS)) return;
 
     this.checkOpenedPlace(input);
     // As a page that has covered the editor closes, the editor catches up with its lecture. Undo leads to that place.
@@ -164,6 +176,7 @@ class Session {
     if (input.kind === 'tool') return this.run(app().route === null ? TOOLS[input.name] : closeRoute);
     if (input.kind === 'otherTab') return this.run(() => this.typeInOtherTab());
     if (input.kind === 'write') return this.run(app().route === null ? () => this.typeTokens() : closeRoute);
+    if (input.kind === 'writeAlike') return this.run(app().route === null ? () => this.typeAlike(input) : closeRoute);
     await playInput(this.tab, input.kind === 'open' ? { ...input, address: this.resolve(input.address) } : input);
   }
 
@@ -172,6 +185,21 @@ class Session {
       const token = `${field}${++this.tokenCount}z`;
       if (type(token)) this.tokens.add(token);
     }
+  }
+
+  /** New work is saved as one more piece, and changes no other, whatever texts it passes through. */
+  private typeAlike({ work, text }: Extract<ToolInput, { kind: 'writeAlike' }>): void {
+    const listPieces = () => [savedNotes, savedScripts, savedScenes, savedRules].flatMap((list) => list.get());
+    const before = listPieces();
+    const write = NEW_WORK[work]();
+    for (let length = 0; length <= text.length; length++) write(text.slice(0, length));
+
+    const after = listPieces();
+    expect(after, 'the earlier pieces').toEqual(expect.arrayContaining(before));
+    if (text.trim() === '') return;
+
+    const added = after.filter((piece) => !before.some((other) => isDeepEqual(other, piece)));
+    expect(added, 'the new piece').toMatchObject([{ text: expect.stringContaining(text) as unknown, earlier: [] }]);
   }
 
   /** Types into the newest lecture's title, its slides and the titles of its own scenes. */

@@ -15,7 +15,7 @@ const OUTSIDE_PLACE = new Set(
   languageOfLink breakpoints watches claims commandDraft route resultLinks preferences savedPanes viewport discLines
   isOpeningLink dialog menu isLegendOpen isCodeEditorOpen areActionsUnfolded jumpCount notice hover overlay clickedCard
   isChoosing storySubject insertionPoint glide firstDifferenceUs requestedRule requestedField scriptSearch
-  foundEvent hasRequestRows areContentsOpen`.split(/\s+/),
+  foundEvent hasRequestRows areContentsOpen undoGroup`.split(/\s+/),
 );
 
 export type PlainPlace = Record<string, unknown>;

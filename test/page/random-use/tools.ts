@@ -31,6 +31,7 @@ import { askWhyNot } from '#page/layout/panes.ts';
 import { openSceneAside } from '#page/scene/interrupt-lecture.ts';
 import { openLecture } from '#page/scene/playlist.ts';
 import { startPresenting } from '#page/scene/presenting.ts';
+import { NEW_CLUSTER, openTool } from '#page/scene/tools.ts';
 import {
   findOwnNoteAtCursor,
   getChosenTitle,
@@ -148,7 +149,7 @@ function typeIntoStop(member: 'text' | 'notes', text: string): boolean {
   const index = stop === null ? -1 : getStops(app().scenario).indexOf(stop);
   if (stop === null || index < 0) return false;
   const edited: StopJson = { ...stop, [member]: { en: `${stop[member]?.en ?? ''} ${text}` } };
-  changeStop(index, edited);
+  changeStop(index, edited, member);
   return true;
 }
 
@@ -213,7 +214,7 @@ export const WORK_FIELDS = {
   slideText: (text: string): boolean => typeIntoSlide('markdown', text),
   whatIfName: (text: string): boolean => {
     const { id = 0, name = '' } = choose(app().branches, text.length) ?? {};
-    app().renameBranch(id, `${name} ${text}`, false);
+    app().renameBranch(id, `${name} ${text}`, 'push');
     return true;
   },
   command: (text: string): boolean => {
@@ -222,7 +223,32 @@ export const WORK_FIELDS = {
   },
 } as const;
 
+/** Texts that are prefixes of each other, or blank. Drawn twice, one is equal to another. */
+const ALIKE_TEXTS = ['', ' ', 'Why', 'Why?', 'Why? 7'];
+
+/** Each opens a new piece of work, and returns the function that replaces its text. */
+export const NEW_WORK = {
+  note: () => {
+    openTool('scene', NEW_CLUSTER);
+    return writeNote;
+  },
+  script: () => {
+    openText('');
+    return (text: string) => editScript({ text, line: 1, isTyping: true });
+  },
+  scene: () => {
+    openTool('sceneEditor', NEW_CLUSTER);
+    return writeSceneTitle;
+  },
+  rule: () => {
+    changeRule('win');
+    return setSource;
+  },
+} as const;
+
 export type ToolInput =
+  /** Types a text key by key into a new piece of work. */
+  | { readonly kind: 'writeAlike'; readonly work: keyof typeof NEW_WORK; readonly text: string }
   | { readonly kind: 'tool'; readonly name: keyof typeof TOOLS }
   /** Types into every field that is on the screen. */
   | { readonly kind: 'write' };
@@ -230,3 +256,9 @@ export type ToolInput =
 export const TOOL_INPUT: fc.Arbitrary<ToolInput> = fc
   .constantFrom(...(Object.keys(TOOLS) as (keyof typeof TOOLS)[]))
   .map((name) => ({ kind: 'tool', name }));
+
+export const ALIKE_INPUT: fc.Arbitrary<ToolInput> = fc.record({
+  kind: fc.constant('writeAlike'),
+  work: fc.constantFrom(...(Object.keys(NEW_WORK) as (keyof typeof NEW_WORK)[])),
+  text: fc.constantFrom(...ALIKE_TEXTS),
+});

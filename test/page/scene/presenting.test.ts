@@ -113,7 +113,7 @@ describe('the ninety-minute lecture', () => {
       const restored = copyPlaceThroughJson();
       await startTestPage();
       allowMotion();
-      changePlace({ place: restored, history: 'skip' });
+      changePlace({ place: restored, cause: 'navigation', history: 'skip' });
       expect([
         describePosition(),
         getActiveQuestion(appStore.getState()),

@@ -56,7 +56,7 @@ it('restores the name of a what-if when the browser goes forward from a page to 
   await tab.settle();
   closeRoute();
   await tab.settle();
-  app().renameBranch(app().branchId, 'my run', false);
+  app().renameBranch(app().branchId, 'my run', 'push');
   await tab.settle();
 
   await tab.go(-1);

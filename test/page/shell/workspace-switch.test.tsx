@@ -103,7 +103,11 @@ it('keeps an edited script as the run, and its half-typed line', async () => {
 
 async function openLab(): Promise<void> {
   await loadTab('#/run?servers=3');
-  changePlace({ place: adoptAsExercise(capturePlace(), { title: 'Lab', excused: [] } as never), history: 'skip' });
+  changePlace({
+    place: adoptAsExercise(capturePlace(), { title: 'Lab', excused: [] } as never),
+    cause: 'navigation',
+    history: 'skip',
+  });
   openPane('code');
 }
 

@@ -37,7 +37,7 @@ it('applies a place in one update, which leaves nothing of the place before', as
 
   const updates: AppState[] = [];
   const unsubscribe = appStore.subscribe((state) => updates.push(state));
-  changePlace({ place, history: 'skip' });
+  changePlace({ place, cause: 'navigation', history: 'skip' });
   unsubscribe();
 
   expect(updates).toHaveLength(1);

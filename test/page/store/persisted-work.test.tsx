@@ -17,18 +17,11 @@ import { openScenarioFile } from '#page/sharing/open-file.ts';
 import { formatWorkFile } from '#page/sharing/work-file.ts';
 import { NoticeArea } from '#page/shell/notice-area.tsx';
 import { hasUnsavedWork, WORK_KINDS } from '#page/store/persisted-work.ts';
-import {
-  savedNotes,
-  savedPlaylists,
-  savedRules,
-  savedScenes,
-  savedScripts,
-  savePiece,
-  saveScript,
-} from '#page/store/saved-work.ts';
+import { savedNotes, savedPlaylists, savedRules, savedScenes, savedScripts } from '#page/store/saved-work.ts';
 import type { SceneRef } from '#scenario/library/playlist.ts';
 import { en } from '../../english.ts';
 import { app, applyActions, openDefaultRun } from '../page.tsx';
+import { addPiece, listTexts } from '../saved-work.ts';
 import { startTestPage } from '../test-page.ts';
 
 const SCENE: SceneRef = { id: 'first-election', variant: null };
@@ -55,15 +48,12 @@ async function passScene(): Promise<void> {
 
 /** For each kind of work, how to make some and how to tell that it is there. */
 const KINDS: Record<string, readonly [make: () => unknown, isThere: () => boolean]> = {
-  scripts: [() => saveScript('S1 wins', ''), () => savedScripts.get().includes('S1 wins')],
+  scriptPieces: [() => addPiece(savedScripts, 'S1 wins'), () => listTexts(savedScripts).includes('S1 wins')],
   programs: [() => editProgram('mine', { text: 'x', title: '' }), () => findProgram('mine')?.text === 'x'],
-  scenes: [() => savePiece(savedScenes, { text: '{}', title: '' }, ''), () => savedScenes.get().length === 1],
-  typedRules: [() => savePiece(savedRules, { text: 'true', title: '' }, ''), () => savedRules.get().length === 1],
-  formerPlaylists: [
-    () => savePiece(savedPlaylists, { text: 'lease', title: '' }, ''),
-    () => savedPlaylists.get().length === 1,
-  ],
-  unsentNotes: [() => savePiece(savedNotes, { text: '{}', title: '' }, ''), () => savedNotes.get().length === 1],
+  scenes: [() => addPiece(savedScenes, '{}'), () => savedScenes.get().length === 1],
+  typedRules: [() => addPiece(savedRules, 'true'), () => savedRules.get().length === 1],
+  formerPlaylists: [() => addPiece(savedPlaylists, 'lease'), () => savedPlaylists.get().length === 1],
+  unsentNotes: [() => addPiece(savedNotes, '{}'), () => savedNotes.get().length === 1],
   lectures: [
     () => addLecture({ id: 'a', title: '', entries: [createEntry(SCENE)] }),
     () => listOwnLectures().length === 1,
@@ -72,11 +62,15 @@ const KINDS: Record<string, readonly [make: () => unknown, isThere: () => boolea
     () => recordProgress('a', { stop: 1, count: 1, isDone: true }),
     () => 'a' in persistedProgress.get(),
   ],
-  // Only a file from an older release writes these two.
+  // Only a file from an older release writes these three.
+  scripts: [
+    () => WORK_KINDS.get('scripts')?.prepareMerge('["S1 wins"]')(),
+    () => listTexts(savedScripts).includes('S1 wins'),
+  ],
   playlist: [() => WORK_KINDS.get('playlist')?.prepareMerge('lease')(), () => listOwnLectures().length === 1],
   playlistEdits: [
     () => WORK_KINDS.get('playlistEdits')?.prepareMerge('{"own-1":"S1 wins"}')(),
-    () => savedScripts.get().includes('S1 wins'),
+    () => listTexts(savedScripts).includes('S1 wins'),
   ],
   answers: [() => saveAnswerResult('lease', null, 1, true), () => 'lease' in persistedAnswers.get()],
   course: [passScene, () => listCourseSteps().some(isPassed)],
@@ -124,7 +118,7 @@ it('keeps the warning through edits and other notices, until the work is saved',
   const free = fillStorage();
   render(<NoticeArea at={getLayout(app()).notices} />);
   act(() => {
-    saveScript('S1 wins', '');
+    addPiece(savedScripts, 'S1 wins');
     openDefaultRun();
     applyActions({ do: 'crash', server: 1 });
     app().setNotice({ kind: 'info', text: 'Link copied.' });
@@ -133,7 +127,7 @@ it('keeps the warning through edits and other notices, until the work is saved',
   expect(screen.getByRole('button', { name: en.missing.saveWork })).toBeVisible();
 
   free();
-  act(() => saveScript('S2 wins', 'S1 wins'));
+  act(() => addPiece(savedScripts, 'S2 wins'));
   expect(screen.queryByRole('alert')).toBeNull();
 });
 
@@ -166,7 +160,7 @@ it.each([
   '{ "raftlightWork": 1, "work": { "scripts',
 ])('adds nothing from the file %s', async (text) => {
   expect(await openFile(text)).toEqual({ kind: 'problem', message: en.workFile.unreadableFile });
-  expect(savedScripts.get()).toEqual([]);
+  expect(listTexts(savedScripts)).toEqual([]);
 });
 
 describe('deleting in "Your work"', () => {
@@ -174,15 +168,17 @@ describe('deleting in "Your work"', () => {
     within(screen.getByText(title).closest('.work-row') ?? document.body).getByRole('button', { name });
 
   it('deletes one piece for a double click, and undoes each deletion in its place', async () => {
-    for (const text of ['c', 'b', 'a']) saveScript(text, '');
+    savedScripts.update(() =>
+      ['a', 'b', 'c'].map((text, index) => ({ id: text, text, title: text, savedAtMs: 3 - index })),
+    );
     render(<WorkDialog />);
     await userEvent.dblClick(getButton('a', work.delete));
-    expect(savedScripts.get()).toEqual(['b', 'c']);
+    expect(listTexts(savedScripts)).toEqual(['b', 'c']);
 
     await userEvent.click(getButton('b', work.delete));
     await userEvent.click(getButton('a', work.undo));
     await userEvent.click(getButton('b', work.undo));
-    expect(savedScripts.get()).toEqual(['a', 'b', 'c']);
+    expect(listTexts(savedScripts)).toEqual(['a', 'b', 'c']);
   });
 
   it('brings back a program and an earlier version', async () => {

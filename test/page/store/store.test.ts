@@ -353,7 +353,7 @@ describe('a session', () => {
     const hash = stateHash(currentTimeline(state()).worldAt(150));
     const { branches, cursor } = state();
     await startTestPage();
-    changePlace({ place: restored, history: 'skip' });
+    changePlace({ place: restored, cause: 'navigation', history: 'skip' });
     expect(state().branches.map(({ name }) => name)).toEqual(branches.map(({ name }) => name));
     expect(state().cursor).toEqual(cursor);
     expect(stateHash(currentTimeline(state()).worldAt(150))).toBe(hash);

@@ -96,7 +96,7 @@ describe('in a tab', () => {
 
   it('keeps a name that was typed in a task’s rule editor, for Back', async () => {
     await tab.load('#/task/two-leaders');
-    const rename = () => app().renameBranch(app().branchId, 'Mine', false);
+    const rename = () => app().renameBranch(app().branchId, 'Mine', 'push');
     await play(TOOLS.ruleEditor, rename, TOOLS.closeRuleEditor, { kind: 'reload' }, { kind: 'back' });
     expect(app().branches.map(({ name }) => name)).toEqual(['Mine']);
   });
@@ -111,7 +111,8 @@ describe('in a tab', () => {
     await play({ kind: 'back' }, { kind: 'reload' }, TOOLS.scene);
     expect(savedNotes.get().map(({ text }) => text)).toEqual(['Why S2?']);
 
-    await play(() => writeNote('Why S2?'), markDraftAsSent);
+    render(<WorkDialog />);
+    await play(() => fireEvent.click(screen.getByRole('button', { name: /^Why S2/ })), markDraftAsSent);
     expect([savedNotes.get(), app().notes.length]).toEqual([[], 1]);
   });
 
@@ -139,7 +140,7 @@ describe('in a tab', () => {
   it('reopens a note that an older release has saved, at the moment of its link', async () => {
     await tab.load(RUN);
     const { cursor } = app();
-    savedNotes.update(() => [{ text: 'Why S2?', title: 'Why S2?', link: location.hash, savedAtMs: 1 }]);
+    savedNotes.update(() => [{ id: 'old', text: 'Why S2?', title: 'Why S2?', link: location.hash, savedAtMs: 1 }]);
     await play(TOOLS.scene);
     render(<WorkDialog />);
     await play(() => fireEvent.click(screen.getByRole('button', { name: /^Why S2/ })));

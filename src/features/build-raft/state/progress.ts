@@ -1,7 +1,8 @@
 import { useSyncExternalStore } from 'react';
 import { omit } from '#base/omit.ts';
-import { addVersions, EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editing/programs.ts';
+import { EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editing/programs.ts';
 import { persistedWork } from '#page/store/persisted-work.ts';
+import { withVersions } from '#page/store/pieces.ts';
 import { savedPrograms } from '#page/store/saved-work.ts';
 import { appStore } from '#page/store/store.ts';
 import { onPageStart, pageState } from '#scheduler/page-lifetime.ts';
@@ -86,13 +87,18 @@ function migrateCode(): void {
   const { step, text, code } = buildProgress.get();
   if (typeof text !== 'string' || typeof code !== 'string') return;
 
-  const isTwin = (piece: { readonly id?: string; readonly text: string }): boolean =>
-    piece.id === undefined && piece.text === text;
-  const twin = savedPrograms.get().find(isTwin);
-  // Only its twin in "Your work" tells when it was written. Without one, it does not displace the record's text.
+  // That release also listed the code in "Your work", as a program of its own.
+  const twin = savedPrograms.get().find((piece) => piece.earlier === undefined && piece.text === text);
+  // Only its twin tells when it was written. Without one, it does not displace the record's text.
   const savedAtMs = twin?.savedAtMs ?? (findProgram(EXERCISE_PROGRAM_ID)?.savedAtMs ?? Date.now()) - 1;
-  addVersions(EXERCISE_PROGRAM_ID, [{ text, ranText: code, title: getProgramTitle(step), savedAtMs }]);
-  savedPrograms.update((programs) => programs.filter((piece) => !isTwin(piece)));
+  const version = { text, ranText: code, title: getProgramTitle(step), savedAtMs };
+  savedPrograms.update((programs) =>
+    withVersions(
+      programs.filter(({ id }) => id !== twin?.id),
+      EXERCISE_PROGRAM_ID,
+      [version],
+    ),
+  );
 
   if (savedPrograms.isStored()) buildProgress.update((progress) => omit(progress, 'text', 'code'));
 }

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { Button } from '#page/controls/button.tsx';
 import './branches.css';
 import '#page/styles/dialogs.css';
@@ -33,14 +33,10 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
   const { renameBranch, switchBranch, removeBranch } = appStore.getState();
   // A name may be empty or taken while it is being typed.
   const [typed, setTyped] = useState<string | null>(null);
-  /** The store's `editId` after the latest keystroke. All the typing is one undo step. */
-  const typingEditId = useRef<number | null>(null);
 
   const rename = (text: string): void => {
-    const { branches, editId } = appStore.getState();
     setTyped(text);
-    renameBranch(id, text, editId === typingEditId.current);
-    if (appStore.getState().branches !== branches) typingEditId.current = appStore.getState().editId;
+    renameBranch(id, text, { group: `branch ${id}` });
   };
 
   return (

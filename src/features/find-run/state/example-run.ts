@@ -96,7 +96,7 @@ export function replaceRunByExample(example: Example): void {
 
   if (isDetour) {
     const opened = createInitialDocument(scenario, source, getSearchTexts(state.language).shell, timeline);
-    state.reviseRun((_, now) => withDetour(now, { ...opened, cursor }, scenario.title ?? ''), false);
+    state.reviseRun((_, now) => withDetour(now, { ...opened, cursor }, scenario.title ?? ''));
   } else {
     // All runs of an exercise are examples, so it has no run of the user's to return to.
     const wayBack = exercise === undefined ? createWayBack('example') : null;

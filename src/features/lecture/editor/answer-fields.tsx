@@ -70,23 +70,29 @@ function convertAnswers(now: Answers, mode: AnswerMode, draft: Answers = {}): An
   return { choices };
 }
 
+/** Receives an edited value and, if it was typed, the name of its field. */
+type OnEdit<Value> = (value: Value, field?: string) => void;
+
 /** Edits how a question is answered, and what is right. */
 export function QuestionAnswerEditor(props: {
   readonly stop: StopJson;
   readonly index: number;
-  readonly onChange: (stop: StopJson) => void;
+  readonly onChange: OnEdit<StopJson>;
 }) {
   const { author } = useFeatureTexts(getLectureTexts);
   const { stop } = props;
   const { choices, tap } = stop;
   const mode = getAnswerMode(stop);
-  const change = (answers: Answers): void => props.onChange({ ...omit(stop, 'choices', 'answer', 'tap'), ...answers });
+  const change: OnEdit<Answers> = (answers, field) =>
+    props.onChange({ ...omit(stop, 'choices', 'answer', 'tap'), ...answers }, field);
 
   return (
     <>
       {mode === 'formulas' && <AnswerKey stop={stop} index={props.index} />}
       {choices !== undefined && <ChoiceListEditor key={mode} stop={stop} onChange={change} />}
-      {tap !== undefined && <TapFields key={mode} stop={stop} tap={tap} onChange={(next) => change({ tap: next })} />}
+      {tap !== undefined && (
+        <TapFields key={mode} stop={stop} tap={tap} onChange={(next, field) => change({ tap: next }, field)} />
+      )}
       {tap !== undefined && <AnswerKey stop={stop} index={props.index} />}
       <SelectField
         label={author.answeredBy}
@@ -117,7 +123,7 @@ function keepKeys(event: KeyboardEvent): void {
   if (!event.ctrlKey && !event.metaKey) event.stopPropagation();
 }
 
-function ChoiceListEditor(props: { readonly stop: StopJson; readonly onChange: (answers: Answers) => void }) {
+function ChoiceListEditor(props: { readonly stop: StopJson; readonly onChange: OnEdit<Answers> }) {
   const { author } = useFeatureTexts(getLectureTexts);
   const labels = useAppState(({ scenario }) => getChoiceLabels(scenario));
   const { choices = [], answer } = props.stop;
@@ -125,8 +131,8 @@ function ChoiceListEditor(props: { readonly stop: StopJson; readonly onChange: (
   const hasFormulas = choices.some(isClaimChoice);
   const [addedIndex, setAddedIndex] = useState(-1);
 
-  const change = (next: readonly AnswerChoiceJson[], right: number | undefined): void =>
-    props.onChange({ choices: next, ...(right !== undefined && { answer: right }) });
+  const change = (next: readonly AnswerChoiceJson[], right: number | undefined, field?: string): void =>
+    props.onChange({ choices: next, ...(right !== undefined && { answer: right }) }, field);
   const add = (): void => {
     setAddedIndex(choices.length);
     change([...choices, hasFormulas ? { says: BLANK_TEXT, holds: 'false' } : BLANK_TEXT], answer);
@@ -143,7 +149,8 @@ function ChoiceListEditor(props: { readonly stop: StopJson; readonly onChange: (
     <>
       {choices.map((choice, index) => {
         const letter = formatChoiceLabel(labels, index);
-        const set = (next: AnswerChoiceJson): void => change(choices.with(index, next), answer);
+        const set: OnEdit<AnswerChoiceJson> = (next, field) =>
+          change(choices.with(index, next), answer, `choice ${index} ${field}`);
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: a choice is identified by its index
           <div key={index} className="author-choice">
@@ -166,7 +173,7 @@ function ChoiceListEditor(props: { readonly stop: StopJson; readonly onChange: (
               autoFocus={index === addedIndex}
               label={author.choice(letter)}
               text={getChoiceText(choice)}
-              onChange={(says) => set(isClaimChoice(choice) ? { ...choice, says } : says)}
+              onChange={(says) => set(isClaimChoice(choice) ? { ...choice, says } : says, 'says')}
             />
             <Button
               variant="icon"
@@ -198,7 +205,7 @@ function ClaimFields(props: {
   readonly letter: string;
   readonly field: CheckedField;
   readonly claim: ClaimChoiceJson;
-  readonly onChange: (claim: ClaimChoiceJson) => void;
+  readonly onChange: OnEdit<ClaimChoiceJson>;
 }) {
   const { author } = useFeatureTexts(getLectureTexts);
   const { letter, claim, onChange } = props;
@@ -210,12 +217,12 @@ function ClaimFields(props: {
         field={props.field}
         example={author.holdsExample}
         kind="flag"
-        onChange={(holds) => onChange({ ...claim, holds })}
+        onChange={(holds) => onChange({ ...claim, holds }, 'holds')}
       />
       <SceneTextField
         label={author.reply(letter)}
         text={claim.reply}
-        onChange={(reply) => onChange(reply.en === '' ? omit(claim, 'reply') : { ...claim, reply })}
+        onChange={(reply) => onChange(reply.en === '' ? omit(claim, 'reply') : { ...claim, reply }, 'reply')}
       />
     </>
   );
@@ -229,15 +236,15 @@ function TapFields({
 }: {
   readonly stop: StopJson;
   readonly tap: Tap;
-  readonly onChange: (tap: Tap) => void;
+  readonly onChange: OnEdit<Tap>;
 }) {
   const { author } = useFeatureTexts(getLectureTexts);
   const isIndex = 'index' in tap;
   const replies: readonly Reply[] = tap.replies ?? [];
 
-  const set = (next: readonly Reply[]): void => {
+  const set: OnEdit<readonly Reply[]> = (next, field) => {
     const { replies: _, ...rest } = tap;
-    onChange((next.length === 0 ? rest : { ...rest, replies: next }) as Tap);
+    onChange((next.length === 0 ? rest : { ...rest, replies: next }) as Tap, field);
   };
 
   return (
@@ -249,7 +256,7 @@ function TapFields({
           example={isIndex ? DEFAULT_TAPS.index.index : DEFAULT_TAPS.servers.servers}
           kind={isIndex ? 'number' : 'flag'}
           isPerServer={!isIndex}
-          onChange={(written) => onChange({ ...tap, [isIndex ? 'index' : 'servers']: written })}
+          onChange={(written) => onChange({ ...tap, [isIndex ? 'index' : 'servers']: written }, 'tap')}
         />
       </div>
       {replies.map((reply, position) => (
@@ -259,12 +266,12 @@ function TapFields({
             field={getWrongAnswerField(stop, position)}
             reply={reply}
             isIndex={isIndex}
-            onChange={(next) => set(replies.with(position, next))}
+            onChange={(next) => set(replies.with(position, next), `reply ${position} to`)}
           />
           <SceneTextField
             label={author.replyToIt}
             text={reply.says}
-            onChange={(says) => set(replies.with(position, { ...reply, says }))}
+            onChange={(says) => set(replies.with(position, { ...reply, says }), `reply ${position} says`)}
           />
           <Button variant="quiet" onClick={() => set(replies.toSpliced(position, 1))}>
             {author.removeReply}

@@ -22,6 +22,7 @@ import { addToLecture, toOwnItem } from './lectures.ts';
 import { getOpenScenario } from './open-scene.ts';
 import { Outline } from './outline.tsx';
 import { Preview } from './preview.tsx';
+import { useRequestedFocus } from './text-field.tsx';
 
 /** The one editor: a lecture's filmstrip, the open item's stops, and a preview to type into. A scene may also be alone in it. */
 export default function EditorScreen() {
@@ -58,16 +59,13 @@ function UndoButton() {
   );
 }
 
-/** Focuses an empty field, so that a new lecture asks for its name first. */
-function focusIfEmpty(input: HTMLInputElement | null): void {
-  if (input?.value === '') input.focus({ preventScroll: true });
-}
-
 function LectureBar({ lecture: saved }: { readonly lecture: SavedLecture }) {
   const { author, lectures, topbar } = useFeatureTexts(getLectureTexts);
   const lecture = toLecture(saved);
   const minutes = usePlaylistSchedule(lecture.list).at(-1)?.to ?? 0;
   const isEmpty = lecture.list.length === 0;
+  // A new lecture asks for its name first.
+  const titleField = useRequestedFocus<HTMLInputElement>(isEmpty);
   const share = (): void =>
     openDialog({ kind: 'lecture', name: getLectureName(lecture, appStore.getState().language), lecture });
 
@@ -76,7 +74,7 @@ function LectureBar({ lecture: saved }: { readonly lecture: SavedLecture }) {
       <RouteLink route="teach">{topbar.places.teach}</RouteLink>
       <h1 className="visually-hidden">{saved.title || lectures.untitled}</h1>
       <input
-        ref={isEmpty ? focusIfEmpty : null}
+        ref={titleField}
         className="editor-title"
         aria-label={author.lectureTitle}
         placeholder={lectures.untitled}

@@ -11,6 +11,7 @@ import type { PlaylistItem } from '#scenario/library/playlist.ts';
 import { ItemPicture } from '../item-picture.tsx';
 import { type LectureEntry, type SavedLecture, toLecture } from '../saved-lectures.ts';
 import { getLectureTexts } from '../texts/index.ts';
+import { hasLostStop } from '../what-ifs/lost-stop.ts';
 import { addPlayedRun, addScript, addSlide, moveEntry } from './item-edits.ts';
 import { openEntry } from './open-entry.ts';
 import { findStopGap } from './stop-gaps.ts';
@@ -131,7 +132,8 @@ const Tile = memo(function Tile({ lectureId, entry, number, minutes, stopCount, 
   if (questions === false) details.push(author.noQuestions);
 
   let flag: string | null = null;
-  if (gaps.includes('momentLost') || whatIfs.some(({ stopLost }) => stopLost)) flag = author.momentLost;
+  if (gaps.includes('momentLost') || whatIfs.some((whatIf) => hasLostStop(whatIf, item.selection)))
+    flag = author.momentLost;
   else if (gaps.length > 0) flag = author.unfinished;
   else if (waiting.length > 0) flag = author.toReview(waiting.length);
   else if (whatIfs.length > 0) flag = author.whatIfCount(whatIfs.length);

@@ -1,5 +1,6 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
+import { getStopId } from '#page/store/scene/stop-ids.ts';
 import { type ClassWhatIf, type SceneItem, withSelection } from '#scenario/library/playlist.ts';
 import type { LectureEntry } from '../saved-lectures.ts';
 
@@ -15,20 +16,30 @@ export interface StopChange {
 const getWords = ({ text, question }: RunStop) => [text, question];
 const getMoment = ({ at, afterStep, when }: RunStop) => [at, afterStep, when];
 
-/** Returns a stop's new number, or null if it is gone. An edit changes its words, its moment or the number of stops. */
-function followStop(number: number, { before, after }: StopChange): number | null {
-  const stop = before[number - 1];
+/** Returns a stop's new number, or null if it is gone. */
+function followStop(number: number, change: StopChange): number | null {
+  const stop = change.before[number - 1];
   if (stop === undefined) return number === 0 ? 0 : null;
+  if (stop.line !== undefined) return followScriptStop(stop, number, change);
 
+  const index = change.after.findIndex((other) => getStopId(other) === getStopId(stop));
+  return index < 0 ? null : index + 1;
+}
+
+/** A script's stops come from its text and have no IDs. An edit changes one's words, its moment or their number. */
+function followScriptStop(stop: RunStop, number: number, { before, after }: StopChange): number | null {
   const findNearest = (isSame: (other: RunStop) => boolean): number | undefined =>
     after
       .flatMap((other, index) => (isSame(other) ? index + 1 : []))
       .sort((a, b) => Math.abs(a - number) - Math.abs(b - number))[0];
+
+  const hasSameCount = before.length === after.length;
+  if (hasSameCount && isDeepEqual(before.map(getMoment), after.map(getMoment))) return number;
+
   const hasSameWords = (other: RunStop): boolean => isDeepEqual(getWords(other), getWords(stop));
   const isUnchanged = (other: RunStop): boolean =>
     hasSameWords(other) && isDeepEqual(getMoment(other), getMoment(stop));
-
-  return findNearest(isUnchanged) ?? findNearest(hasSameWords) ?? (before.length === after.length ? number : null);
+  return findNearest(isUnchanged) ?? findNearest(hasSameWords) ?? (hasSameCount ? number : null);
 }
 
 function followWhatIf(whatIf: ClassWhatIf, change: StopChange): ClassWhatIf {

@@ -18,9 +18,11 @@ import {
 } from '#scenario/library/playlist-schema.ts';
 import { createEntry, type LectureEntry } from '../saved-lectures.ts';
 import { getLectureTexts } from '../texts/index.ts';
-import { editEntry, editLecture, getEditedLecture, keepItem } from './lecture-changes.ts';
+import { clampToRange } from '../what-ifs/lost-stop.ts';
+import { editEntry, editLecture, getEditedLecture, keepEntry } from './lecture-changes.ts';
 import { toOwnItem } from './lectures.ts';
 import { openEntry } from './open-entry.ts';
+import { toPlainText } from './plain-text.ts';
 import { changeRun, requestTextFocus } from './scene-edits.ts';
 
 /** The editor's actions on the lecture and its items. Each is one undo step. */
@@ -29,19 +31,18 @@ const EXAMPLE_SCRIPT = 'servers: 5\nS1 becomes leader\nS1 commits x=1 with S2, S
 
 const getTexts = () => getLectureTexts(appStore.getState().language);
 
-/**
- * Writes typed or pasted text as a link and a file can hold it: without the control characters of a PDF or a word
- * processor, and not longer than `max`.
- */
+/** Writes a text, and says so if it is longer than `max`. */
 function writeText(typed: string, max: number, write: (text: string) => void): void {
-  const text = typed.replace(/[\v\f]/g, '\n').replace(/[^\P{Cc}\n\t]/gu, '');
+  const text = toPlainText(typed);
   write(text.slice(0, max));
   if (text.length > max)
     appStore.getState().setNotice({ kind: 'problem', text: getTexts().author.cut(text.length, max) });
 }
 
 export function writeLectureTitle(typed: string): void {
-  writeText(typed, MAX_TITLE_LENGTH, (title) => editLecture((lecture) => ({ ...lecture, title }), 'title'));
+  writeText(typed, MAX_TITLE_LENGTH, (title) =>
+    editLecture((lecture) => ({ ...lecture, title }), { group: 'lecture title' }),
+  );
 }
 
 export function writeSlide(key: string, member: 'title' | 'text' | 'markdown', typed: string): void {
@@ -107,7 +108,7 @@ export async function removeEntry(key: string, title: string): Promise<void> {
   const removed = lecture?.entries[index];
   if (lecture === undefined || removed === undefined) return;
 
-  keepItem(removed.item);
+  keepEntry(removed);
   editLecture((stored) => ({ ...stored, entries: stored.entries.filter((entry) => entry.key !== key) }));
   const neighbour = lecture.entries[index + 1] ?? lecture.entries[index - 1];
   if (await openEntry(lecture.id, neighbour?.key, true)) offerUndo(getTexts().author.itemRemoved(title));
@@ -169,8 +170,8 @@ export function discardWhatIf(key: string, id: string): void {
 }
 
 /** Accepts the stop under which a what-if stands that has lost its own. */
-export function acceptWhatIfStop(key: string, id: string): void {
-  editWhatIf(key, id, (whatIf) => omit(whatIf, 'stopLost'));
+export function acceptWhatIfStop({ key, item }: LectureEntry, id: string): void {
+  editWhatIf(key, id, (whatIf) => ({ ...omit(whatIf, 'stopLost'), stop: clampToRange(whatIf.stop, item.selection) }));
 }
 
 export function writeWhatIf(key: string, id: string, member: 'title' | 'outcome', typed: string): void {

@@ -1,92 +1,57 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { omit } from '#base/omit.ts';
-import { undoEffects } from '#page/store/change-place.ts';
-import { savedPlaylists, savedScenes, savePiece, saveScript } from '#page/store/saved-work.ts';
-import { appStore, capturePlace, changePlace } from '#page/store/store.ts';
-import type { UndoStep } from '#page/store/types.ts';
-import type { Lecture, PlaylistItem } from '#scenario/library/playlist.ts';
+import { editRecord } from '#page/store/edit-record.ts';
+import type { PieceContent } from '#page/store/pieces.ts';
+import {
+  NO_CONTENT,
+  type PieceList,
+  savedPlaylists,
+  savedScenes,
+  savedScripts,
+  toScriptContent,
+} from '#page/store/saved-work.ts';
+import { appStore } from '#page/store/store.ts';
+import type { History, RecordChange, RecordKind } from '#page/store/types.ts';
+import type { Lecture } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
-import { pageState } from '#scheduler/page-lifetime.ts';
 import { getLectureName } from '../lecture-names.ts';
 import { findSavedLecture, type LectureEntry, type SavedLecture, toLecture, updateLecture } from '../saved-lectures.ts';
 import { getLectureTexts } from '../texts/index.ts';
 
-/**
- * Every change that the editor makes to a lecture is saved at once, and belongs to a step of the page's undo. It is kept
- * as the lecture before and after it, so that undoing it leaves alone what another tab has changed meanwhile.
- */
-
-type Change = readonly [from: SavedLecture, to: SavedLecture];
-
-const changesByStep = new WeakMap<UndoStep, Change[]>();
-
-/** The field that was typed into last, and the undo step that this typing continues. */
-const typing = pageState<{ field?: string | undefined; step?: UndoStep | undefined }>(() => ({}));
+/** Lectures as records. A change is merged with what is stored, so it leaves alone what another tab has changed. */
+const LECTURES: RecordKind<SavedLecture> = {
+  save: (change) => updateLecture(change.id, (stored) => applyChange(stored, change)),
+  revert: ({ id, before, after }) => {
+    const stored = findSavedLecture(id);
+    if (stored !== undefined && !isDeepEqual(toLecture(stored), toLecture(after))) keepLecture(stored);
+    LECTURES.save({ id, before: after, after: before });
+  },
+};
 
 export function getEditedLecture(): SavedLecture | undefined {
   return findSavedLecture(appStore.getState().sceneEditor?.lectureId);
 }
 
-/** Edits the open lecture as one undo step. All typing into one `field` in a row is one step. */
-export function editLecture(edit: (lecture: SavedLecture) => SavedLecture, field?: string): void {
-  const isTyping =
-    field !== undefined && field === typing().field && appStore.getState().undoStack.at(-1) === typing().step;
-  if (!isTyping) changePlace({ place: capturePlace(), history: 'push' });
-
-  typing().field = field;
-  typing().step = appStore.getState().undoStack.at(-1);
-  amendLecture(edit);
-}
-
-export function editEntry(key: string, edit: (entry: LectureEntry) => LectureEntry, field?: string): void {
-  editLecture(
-    (lecture) => ({ ...lecture, entries: lecture.entries.map((entry) => (entry.key === key ? edit(entry) : entry)) }),
-    field === undefined ? undefined : `${key} ${field}`,
-  );
-}
-
-/** Edits the open lecture as part of the latest undo step. */
-export function amendLecture(edit: (lecture: SavedLecture) => SavedLecture): void {
+/** Edits the open lecture, by default as one undo step. */
+export function editLecture(edit: (lecture: SavedLecture) => SavedLecture, history: History = 'push'): void {
   const before = getEditedLecture();
   if (before === undefined) return;
 
   const edited = edit(before);
   const becomesOwn = before.borrowedFrom !== undefined && !isDeepEqual(toLecture(before), toLecture(edited));
-  const after = becomesOwn ? omit(edited, 'borrowedFrom') : edited;
-  updateLecture(before.id, (stored) => applyChange(stored, [before, after]));
+  editRecord(LECTURES, { id: before.id, before, after: becomesOwn ? omit(edited, 'borrowedFrom') : edited }, history);
 
-  const { undoStack, language, setNotice } = appStore.getState();
-  const step = undoStack.at(-1);
-  if (step !== undefined) addToUndoStep(step, [before, after]);
+  const { language, setNotice } = appStore.getState();
   if (becomesOwn) setNotice({ kind: 'info', text: getLectureTexts(language).author.lectureCopied });
 }
 
-function addToUndoStep(step: UndoStep, change: Change): void {
-  const known = changesByStep.get(step);
-  if (known !== undefined) {
-    known.push(change);
-    return;
-  }
-
-  // A step that was undone and redone is another object, which has taken over the effect.
-  const earlier = undoEffects.get(step);
-  const changes = [change];
-  changesByStep.set(step, changes);
-  undoEffects.set(step, (isUndo) => {
-    if (!isUndo) earlier?.(false);
-    replay(isUndo ? changes.toReversed().map(([from, to]): Change => [to, from]) : changes);
-    if (isUndo) earlier?.(true);
-  });
-}
-
-function replay(changes: readonly Change[]): void {
-  const expected = changes[0]?.[0];
-  const stored = findSavedLecture(expected?.id);
-  if (expected === undefined || stored === undefined) return;
-
-  if (!isDeepEqual(toLecture(stored), toLecture(expected))) keepLecture(toLecture(stored));
-  updateLecture(stored.id, (lecture) => changes.reduce(applyChange, lecture));
+/** All typing into one `field` in a row is one undo step. */
+export function editEntry(key: string, edit: (entry: LectureEntry) => LectureEntry, field?: string): void {
+  editLecture(
+    (lecture) => ({ ...lecture, entries: lecture.entries.map((entry) => (entry.key === key ? edit(entry) : entry)) }),
+    field === undefined ? 'push' : { group: `${key} ${field}` },
+  );
 }
 
 /** Takes from `to` the members in which it differs from `from`, and all others from `stored`. */
@@ -96,7 +61,7 @@ function mergeMembers<Value extends object>(stored: Value, from: Value, to: Valu
   return Object.fromEntries(members.filter(([, value]) => value !== undefined)) as Value;
 }
 
-function applyChange(stored: SavedLecture, [from, to]: Change): SavedLecture {
+function applyChange(stored: SavedLecture, { before: from, after: to }: RecordChange<SavedLecture>): SavedLecture {
   if (stored === from) return to;
 
   const find = ({ entries }: SavedLecture, key: string) => entries.find((entry) => entry.key === key);
@@ -115,22 +80,33 @@ function applyChange(stored: SavedLecture, [from, to]: Change): SavedLecture {
   return { ...mergeMembers(stored, from, to), entries };
 }
 
-/** Puts a lecture that is about to be deleted or overwritten into "Your work". */
-export function keepLecture(lecture: Lecture): void {
-  const title = getLectureName(lecture, appStore.getState().language);
-  if (lecture.list.length > 0) savePiece(savedPlaylists, { text: formatPlaylistFile(lecture), title }, '');
+/** Puts a copy into "Your work". An earlier copy of the same thing stays as a version of it. */
+function keepCopy(list: PieceList, id: string, after: PieceContent): void {
+  editRecord(list, { id, before: NO_CONTENT, after }, 'skip');
 }
 
-/** Puts what only this item holds into "Your work", because undo does not last. */
-export function keepItem(item: PlaylistItem): void {
+function keepEntries(id: string, lecture: Lecture): void {
+  const title = getLectureName(lecture, appStore.getState().language);
+  if (lecture.list.length > 0) keepCopy(savedPlaylists, id, { text: formatPlaylistFile(lecture), title });
+}
+
+/** Keeps a lecture that is about to be deleted or overwritten. */
+export function keepLecture(lecture: SavedLecture): void {
+  keepEntries(lecture.id, toLecture(lecture));
+}
+
+/** Keeps what only this entry holds, because undo does not last. */
+export function keepEntry({ key, item }: LectureEntry): void {
   const { slide, own, whatIfs } = item;
   const hasSlideText = slide !== undefined && slide.title + slide.text + (slide.markdown ?? '') !== '';
-  if (hasSlideText || whatIfs !== undefined) keepLecture({ title: slide?.title ?? whatIfs?.[0]?.title, list: [item] });
-  if (own !== undefined) keepScene(own.scenario);
+  if (hasSlideText || whatIfs !== undefined)
+    keepEntries(key, { title: slide?.title ?? whatIfs?.[0]?.title, list: [item] });
+  if (own !== undefined) keepScene(key, own.scenario);
 }
 
-/** Saves a scene or its script in Your work. */
-export function keepScene(scenario: Scenario): void {
-  if (scenario.script !== undefined && getStops(scenario).length === 0) saveScript(scenario.script.text, '');
-  else savePiece(savedScenes, { text: JSON.stringify(scenario), title: scenario.title ?? '' }, '');
+/** Keeps a scene, or its script if that says it all. */
+export function keepScene(id: string, scenario: Scenario): void {
+  const { script, title = '' } = scenario;
+  if (script !== undefined && getStops(scenario).length === 0) keepCopy(savedScripts, id, toScriptContent(script.text));
+  else keepCopy(savedScenes, id, { text: JSON.stringify(scenario), title });
 }

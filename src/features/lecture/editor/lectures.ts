@@ -25,12 +25,16 @@ import {
 import { getLectureTexts } from '../texts/index.ts';
 import { keepLecture } from './lecture-changes.ts';
 import { openEntry } from './open-entry.ts';
+import { toPlainText } from './plain-text.ts';
+import { requestTextFocus } from './scene-edits.ts';
 
 /** Creates, copies and deletes whole lectures, and adds to one from outside the editor. */
 
 /** Saves a new lecture. One that comes from another browser keeps its ID, so that its students keep their ticks. */
 function createLecture({ id, title = '', list }: Lecture): SavedLecture {
-  for (const blank of getSavedLectures().filter(isBlank)) removeLecture(blank.id);
+  // An empty lecture of the user's own stays, since another tab may have it open.
+  for (const saved of getSavedLectures())
+    if (saved.borrowedFrom !== undefined && isBlank(saved)) removeLecture(saved.id);
 
   const isFree = id !== undefined && findSavedLecture(id) === undefined;
   const lecture = { id: isFree ? id : createId(), title, entries: list.map(createEntry) };
@@ -38,8 +42,9 @@ function createLecture({ id, title = '', list }: Lecture): SavedLecture {
   return lecture;
 }
 
-export async function startLecture(): Promise<void> {
-  await openEntry(createLecture({ list: [] }).id);
+export async function startLecture(title = ''): Promise<void> {
+  const lecture = createLecture({ title: toPlainText(title).slice(0, MAX_TITLE_LENGTH), list: [] });
+  if (await openEntry(lecture.id)) requestTextFocus();
 }
 
 export async function editCopy(lecture: Lecture): Promise<void> {
@@ -67,7 +72,7 @@ export function deleteLecture(lecture: SavedLecture): void {
   const { language, setNotice } = appStore.getState();
   const { lectures, author } = getLectureTexts(language);
   const stored = findSavedLecture(lecture.id) ?? lecture;
-  keepLecture(toLecture(stored));
+  keepLecture(stored);
   removeLecture(stored.id);
 
   const undo = (): void => {

@@ -1,13 +1,13 @@
 import './editor.css';
 import { LIBRARY, type ListedScene } from 'virtual:library';
-import { useState, useSyncExternalStore } from 'react';
+import { type MouseEvent, useState, useSyncExternalStore } from 'react';
 import { Button } from '#page/controls/button.tsx';
 import { ModalDialog } from '#page/controls/modal-dialog.tsx';
 import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { useLibrarySearch } from '#page/search/use-search.ts';
 import { useFeatureTexts, useSceneTextLocalizer } from '#page/store/texts.ts';
 import { closeDialog } from '#page/store/view/open-dialog.ts';
-import { MAX_PLAYLIST_LENGTH, NAMED_PLAYLISTS, type Playlist } from '#scenario/library/playlist.ts';
+import { MAX_PLAYLIST_LENGTH, NAMED_PLAYLISTS, type Playlist, type PlaylistItem } from '#scenario/library/playlist.ts';
 import { ItemPicture } from '../item-picture.tsx';
 import { useLectureSummary } from '../lecture-names.ts';
 import { lectureStore, toLecture } from '../saved-lectures.ts';
@@ -56,6 +56,11 @@ export default function LibraryDialog() {
   );
 }
 
+/** Ignores the second click of a double click. */
+function addOnce({ detail }: MouseEvent, item: PlaylistItem): void {
+  if (detail < 2) void addItem(item);
+}
+
 function SceneChoice({ scene, list }: { readonly scene: ListedScene; readonly list: Playlist }) {
   const { author, common } = useFeatureTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
@@ -71,7 +76,7 @@ function SceneChoice({ scene, list }: { readonly scene: ListedScene; readonly li
         className="library-scene"
         aria-label={author.add.label + common.signs.colon + getTitle(main)}
         disabled={isFull}
-        onClick={() => void addItem(main)}
+        onClick={(event) => addOnce(event, main)}
       >
         <ItemPicture item={main} />
         <span>
@@ -87,7 +92,12 @@ function SceneChoice({ scene, list }: { readonly scene: ListedScene; readonly li
         <details>
           <summary>{author.variants(variants.length)}</summary>
           {variants.map(({ id: variant, title }) => (
-            <Button key={variant} variant="quiet" disabled={isFull} onClick={() => void addItem({ id, variant })}>
+            <Button
+              key={variant}
+              variant="quiet"
+              disabled={isFull}
+              onClick={(event) => addOnce(event, { id, variant })}
+            >
               {author.add.label + common.signs.colon + localize(title)}
             </Button>
           ))}

@@ -3,12 +3,13 @@ import { omit } from '#base/omit.ts';
 import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { loadScriptStops } from '#page/scene/script-stops.ts';
-import { keepEarlierRuns } from '#page/store/branches/branching.ts';
-import { undoEffects } from '#page/store/change-place.ts';
+import { keepEarlierRuns, withCurrentBranch } from '#page/store/branches/branching.ts';
+import { captureDocument, PAUSE_AND_DESELECT, type PlaceChange, watchPlace } from '#page/store/change-place.ts';
 import { findOriginalSceneBranch, isShownToOthers } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { createPlace, createTimeline } from '#page/store/new-place.ts';
 import { watchStore } from '#page/store/page-store.ts';
+import { getRecordId } from '#page/store/place.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { hasSceneWork } from '#page/store/scene/edited-scene.ts';
 import { changeOrigin } from '#page/store/scene/scene-actions.ts';
@@ -23,7 +24,7 @@ import { loadPlaylistScene } from '#scenario/library/scene.ts';
 import { SLIDE_SCENARIO } from '#scenario/library/slide.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { onPageEnd, onPageStart, pageState } from '#scheduler/page-lifetime.ts';
+import { onPageEnd, onPageStart } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { closeSceneEditor, NEW_EDITOR } from '../editor-state.ts';
 import { findSavedLecture, type LectureEntry, lectureStore } from '../saved-lectures.ts';
@@ -39,13 +40,10 @@ import { saveOpenScene, synced, withStoredTitle } from './save-scene.ts';
 /** The run behind a lecture without items, and behind a scene that cannot be opened. */
 const NO_RUN = { scenario: SLIDE_SCENARIO, source: { kind: 'slide', slide: { title: '', text: '' } } } as const;
 
-/** True while this module itself shows a run. */
-const showing = pageState(() => ({ isActive: false }));
-
 async function createEntryPlace(lectureId: string, entry: LectureEntry | undefined): Promise<Place> {
   const { language } = appStore.getState();
   const sceneEditor = { ...NEW_EDITOR, lectureId, itemKey: entry?.key };
-  const fields = { sceneEditor, panes: PLAIN_PICTURE };
+  const fields = { sceneEditor, panes: PLAIN_PICTURE, recordIds: entry === undefined ? {} : { script: entry.key } };
   if (entry === undefined) return createPlace({ ...NO_RUN, fields }, language);
 
   const { slide } = entry.item;
@@ -60,17 +58,8 @@ async function createEntryPlace(lectureId: string, entry: LectureEntry | undefin
   return createPlace({ scenario: loaded.value, source, fields }, language);
 }
 
-function withoutSaving(apply: () => void): void {
-  showing().isActive = true;
-  try {
-    apply();
-  } finally {
-    showing().isActive = false;
-  }
-}
-
-function show(entry: LectureEntry | undefined, stopIndex: number, apply: () => void): void {
-  withoutSaving(apply);
+function show(entry: LectureEntry | undefined, stopIndex: number, change: PlaceChange): void {
+  changePlace(change);
   synced().scenario = entry?.item.own?.scenario;
   if (getRunStops(appStore.getState()).length > 0) seekToStop(stopIndex);
 }
@@ -87,9 +76,9 @@ export async function openEntry(lectureId: string, key?: string, amends = false)
   if (navigation.isSuperseded()) return false;
 
   if (isPresentationMode(appStore.getState())) exitPresentationMode();
-  const open = (): void =>
-    changePlace({ place, isNew: !amends, history: amends ? 'skip' : 'push', overrides: { route: null } });
-  show(entry, (entry?.item.selection?.from ?? 1) - 1, open);
+  const history = amends ? 'skip' : 'push';
+  const stopIndex = (entry?.item.selection?.from ?? 1) - 1;
+  show(entry, stopIndex, { place, isNew: !amends, cause: 'navigation', history, overrides: { route: null } });
   return true;
 }
 
@@ -122,10 +111,11 @@ function followScene(entry: LectureEntry, item: SceneItem, place: Place): void {
     ...place,
     ...keepOwnWork(now, place, isSameRun),
     runId: now.runId,
+    recordIds: now.recordIds,
     scriptDraft: now.scriptDraft === null ? null : (place.scenario.script?.text ?? null),
     sceneEditor: place.source.kind === 'slide' ? place.sceneEditor : now.sceneEditor,
   };
-  show(entry, getStopFinder(now).at(now.cursor) ?? 0, () => changePlace({ place: followed, history: 'amend' }));
+  show(entry, getStopFinder(now).at(now.cursor) ?? 0, { place: followed, cause: 'sync', history: 'amend' });
 }
 
 /** Makes the editor show what is stored, if it does not. */
@@ -164,37 +154,37 @@ async function followLecture(): Promise<void> {
   }
 
   // The open item is gone. What was written in a what-if of a slide has not been stored anywhere.
-  if (hasSceneWork(now)) keepScene(getOpenScenario(now));
+  if (hasSceneWork(now)) keepScene(getRecordId(now, 'scene'), getOpenScenario(now));
   // With its `runId`, the place takes over the history entry, and Forward still works.
-  show(entry, 0, () => changePlace({ place: { ...place, runId: now.runId }, history: 'amend' }));
-}
-
-/** Whether the run has changed by an edit, and not by undo, redo or a navigation. */
-function isEdit(state: AppState, before: AppState): boolean {
-  if (state.runId !== before.runId || state.sceneEditor?.itemKey !== before.sceneEditor?.itemKey) return false;
-  if (state.undoStack === before.undoStack) return true;
-
-  const step = state.undoStack.at(-1);
-  return step?.isEdit === true && !before.undoStack.includes(step) && !undoEffects.has(step);
+  show(entry, 0, { place: { ...place, runId: now.runId }, cause: 'sync', history: 'amend' });
 }
 
 /** Returns to the scene from a what-if that a presentation has left open. The next edit would otherwise save that. */
 function leaveWhatIf(): void {
   const state = appStore.getState();
   const scene = findOriginalSceneBranch(state);
-  if (scene !== null) withoutSaving(() => state.switchBranch(scene.id));
+  const document = scene && withCurrentBranch(captureDocument(appStore), scene.id);
+  if (document !== null) changePlace({ document, cause: 'sync', history: 'skip', overrides: PAUSE_AND_DESELECT });
   void followLecture();
 }
 
-watchStore(appStore, (state, before) => {
-  if (state.sceneEditor?.lectureId === undefined || showing().isActive || isShownToOthers(state)) return;
+function isEditingLecture(state: AppState): boolean {
+  return state.sceneEditor?.lectureId !== undefined && !isShownToOthers(state);
+}
+
+watchPlace((cause, state, before) => {
+  if (cause === 'sync' || !isEditingLecture(state)) return;
 
   const isRunChanged = state.scenario !== before.scenario || state.branches !== before.branches;
-  const isUncovered = state.route === null && before.route !== null && !isRunChanged;
-  if (isShownToOthers(before)) queueMicrotask(leaveWhatIf);
-  const isBackAtSlide = state.source.kind === 'slide' && before.source.kind !== 'slide';
-  if (!isEdit(state, before) || isUncovered || isBackAtSlide) void followLecture();
+  if (cause !== 'edit' || state.source.kind === 'slide') void followLecture();
   else if (isRunChanged && before.source.kind !== 'slide') saveOpenScene(state, before);
+});
+
+// The editor does not follow its lecture while a presentation or another page covers it.
+watchStore(appStore, (state, before) => {
+  if (!isEditingLecture(state)) return;
+  if (isShownToOthers(before)) queueMicrotask(leaveWhatIf);
+  else if (state.route === null && before.route !== null) queueMicrotask(() => void followLecture());
 });
 
 onPageStart(() => {

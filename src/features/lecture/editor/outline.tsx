@@ -21,6 +21,7 @@ import { compareCursors } from '#timeline/stop-finder.ts';
 import { type LectureEntry, type SavedLecture, toLecture } from '../saved-lectures.ts';
 import { getLectureTexts } from '../texts/index.ts';
 import { openWhatIf } from '../what-ifs/detours.ts';
+import { hasLostStop } from '../what-ifs/lost-stop.ts';
 import { getOpenWhatIf } from '../what-ifs/open-what-if.ts';
 import {
   acceptWhatIfStop,
@@ -357,10 +358,10 @@ function WhatIfRow({ entry, whatIf }: { readonly entry: LectureEntry; readonly w
           <b>{title}</b> <small>{whatIf.outcome}</small>
         </span>
       </Button>
-      {whatIf.stopLost === true && (
+      {hasLostStop(whatIf, entry.item.selection) && (
         <p className="author-row">
           <mark>{author.stopLost}</mark>
-          <Button variant="quiet" onClick={() => acceptWhatIfStop(entry.key, whatIf.id)}>
+          <Button variant="quiet" onClick={() => acceptWhatIfStop(entry, whatIf.id)}>
             {author.leaveAtStop}
           </Button>
         </p>

@@ -1,3 +1,4 @@
+import type { RunStop } from '#analysis/questions/answer.ts';
 import { clamp } from '#base/clamp.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
@@ -14,8 +15,8 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { createId, type SavedLecture, toLecture } from '../saved-lectures.ts';
 import { getLectureTexts } from '../texts/index.ts';
 import { followStops, type StopChange } from './follow-stops.ts';
-import { amendLecture, getEditedLecture, keepItem } from './lecture-changes.ts';
-import { getOpenScenario, getSceneState } from './open-scene.ts';
+import { editLecture, getEditedLecture, keepEntry } from './lecture-changes.ts';
+import { getEditedScenario, getOpenScenario, getSceneState } from './open-scene.ts';
 
 /** Saves an edit of the open scene in its lecture. A scene of the library becomes a copy with the first one. */
 
@@ -28,8 +29,10 @@ export function withStoredTitle(scenario: Scenario, { own }: SceneItem): Scenari
   return scenario.script === undefined || title === undefined ? scenario : { title, ...scenario };
 }
 
-const listStops = (scenario: Scenario) =>
-  scenario.script === undefined ? getStops(scenario) : listScenarioStops(scenario);
+function listStops(state: AppState): readonly RunStop[] {
+  const { scenario } = getSceneState(state);
+  return scenario.script === undefined ? getStops(scenario) : listScenarioStops(getEditedScenario(state));
+}
 
 function hashAt(timeline: Timeline, step: number): string {
   const copy = timeline.branchWithActionList(Math.min(step, timeline.steps), timeline.spec.actions);
@@ -61,8 +64,8 @@ export function saveOpenScene(state: AppState, before: AppState): void {
   const oldRun = currentTimeline(getSceneState(before));
   const newRun = currentTimeline(getSceneState(state));
   const change: StopChange = {
-    before: listStops(previous),
-    after: listStops(current),
+    before: listStops(before),
+    after: listStops(state),
     keepsPast: (step) => oldRun.spec === newRun.spec || hashAt(oldRun, step) === hashAt(newRun, step),
   };
 
@@ -70,12 +73,12 @@ export function saveOpenScene(state: AppState, before: AppState): void {
   const dropsStops =
     previous.script?.text !== current.script?.text && getStops(current).length < getStops(previous).length;
   const isChangedElsewhere = !isDeepEqual(item.own?.scenario, synced().scenario);
-  if (dropsStops || isChangedElsewhere) keepItem(item);
+  if (dropsStops || isChangedElsewhere) keepEntry(edited);
 
   const own = { minutes: planMinutes(lecture, item, change), scenario: withStoredTitle(current, item) };
   const scene = { id: item.own === undefined ? `own-${createId()}` : item.id, variant: null, own };
   synced().scenario = own.scenario;
-  amendLecture((stored) => ({
+  const withScene = (stored: SavedLecture): SavedLecture => ({
     ...stored,
     // The repetitions of an own scene are one scene.
     entries: stored.entries.map((entry) => {
@@ -83,7 +86,8 @@ export function saveOpenScene(state: AppState, before: AppState): void {
       if (!isThisScene || entry.item.slide !== undefined) return entry;
       return followStops({ ...entry, item: { ...entry.item, ...scene } }, change);
     }),
-  }));
+  });
+  editLecture(withScene, 'amend');
 
   const { language, setNotice, undo } = appStore.getState();
   const { author } = getLectureTexts(language);

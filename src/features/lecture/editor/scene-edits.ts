@@ -11,11 +11,12 @@ import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts'
 import { findOriginalSceneBranch, getCurrentRun, isSceneDraft, listLineage } from '#page/store/current-run.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
+import { getStopId, keepStopId } from '#page/store/scene/stop-ids.ts';
 import { withStopsOrNone } from '#page/store/scene/stop-list.ts';
 import { closeScriptEditor, showScriptDraft } from '#page/store/script/script.ts';
 import { currentTimeline } from '#page/store/selectors.ts';
 import { appStore } from '#page/store/store.ts';
-import type { AppState, ScenarioOrigin } from '#page/store/types.ts';
+import type { AppState, History, ScenarioOrigin } from '#page/store/types.ts';
 import { isDebuggerShown } from '#page/store/view/pane-choice.ts';
 import { unfoldActions } from '#page/store/view/view-actions.ts';
 import { triggerFromJson } from '#scenario/json/action-json.ts';
@@ -24,13 +25,13 @@ import { formatScenarioProblem } from '#scenario/problem.ts';
 import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { type FocusJson, getStops, type Scenario, type StopJson, type TriggerJson } from '#scenario/types.ts';
-import { pageState } from '#scheduler/page-lifetime.ts';
 import { describeSceneProblem } from '#texts/describe/query-problems.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
 import { beginDraft, updateSceneEditor } from '../editor-state.ts';
 import { getLectureTexts } from '../texts/index.ts';
 import { findLeftScene } from './open-scene.ts';
+import { toPlainText } from './plain-text.ts';
 import { rewriteScript, withScriptTitle } from './script-stops.ts';
 import { findStopGap } from './stop-gaps.ts';
 import { hasInvalidInput } from './unfinished-inputs.ts';
@@ -39,9 +40,6 @@ import { hasInvalidInput } from './unfinished-inputs.ts';
 
 export const BLANK_TEXT = { en: '' } as const;
 const BLANK_QUESTION = { question: BLANK_TEXT, choices: [BLANK_TEXT, BLANK_TEXT] } as const;
-
-/** The store's `editId` after the latest change of the scene. Null makes the next change an undo step of its own. */
-const lastSceneEdit = pageState<{ id: number | null }>(() => ({ id: null }));
 
 /** Shows the editor: for the item of a lecture whose run is being changed, or else for the open run as a scene of its own. */
 export function openSceneEditor(tool: 'sceneEditor' | 'stopEditor' = 'sceneEditor'): void {
@@ -87,7 +85,7 @@ export function requestTextFocus(): void {
 }
 
 /** Opens a scene of "Your work" in the editor. */
-export async function editSavedScene(text: string): Promise<void> {
+export async function editSavedScene(text: string, id: string): Promise<void> {
   const { setNotice } = appStore.getState();
   const parsed = parseScenarioText(text);
   if (!parsed.ok) {
@@ -99,7 +97,11 @@ export async function editSavedScene(text: string): Promise<void> {
   await loadProtocol(parsed.value.scenario);
   if (navigation.isSuperseded()) return;
 
-  openTool('sceneEditor', { scenario: parsed.value.scenario, source: { kind: 'custom', isDraft: true } });
+  openTool('sceneEditor', {
+    scenario: parsed.value.scenario,
+    source: { kind: 'custom', isDraft: true },
+    fields: { recordIds: { scene: id } },
+  });
   openSceneEditor();
 }
 
@@ -128,9 +130,8 @@ export function addStopAtCursor(asks: boolean): void {
   const here = getStopAtCursor(state);
   const index = here !== null && stops.includes(here) ? stops.indexOf(here) : stops.length;
   const stop: StopJson = stops[index] ?? { ...getCursorPosition(), text: BLANK_TEXT };
-  const edited = asks && stop.question === undefined ? { ...stop, ...BLANK_QUESTION } : stop;
+  const edited = asks && stop.question === undefined ? keepStopId({ ...stop, ...BLANK_QUESTION }, stop) : stop;
   const sorted = sortStops(currentTimeline(state), [...listSenderStops(state), ...stops.toSpliced(index, 1, edited)]);
-  lastSceneEdit().id = null;
   if (edited !== stops[index] && !changeShownScenario({ stops: sorted })) return;
 
   // The line of a script is a stop too, and the new one follows it at the same moment.
@@ -167,15 +168,18 @@ export function moveStopToCursor(stop: StopJson, index: number): void {
   const { at = Infinity, afterStep = Infinity } = stop.reveal ?? {};
   const isPastReveal = at <= usToMs(state.cursor.atUs) || afterStep <= state.cursor.step;
   const placed: StopJson = { ...omit(stop, 'at', 'afterStep', 'when', 'momentLost'), ...getCursorPosition() };
-  const moved = isPastReveal ? omit(placed, 'reveal') : placed;
+  const moved = keepStopId(isPastReveal ? omit(placed, 'reveal') : placed, stop);
 
   const sorted = sortStops(currentTimeline(state), getStops(state.scenario).with(index, moved));
-  lastSceneEdit().id = null;
   changeScene({ stops: sorted });
 }
 
-export function changeStop(index: number, stop: StopJson): void {
-  changeScene({ stops: getStops(appStore.getState().scenario).with(index, stop) });
+/** Replaces a stop by its edited version. Typing into one of its fields is one undo step. */
+export function changeStop(index: number, stop: StopJson, field?: string): void {
+  const stops = getStops(appStore.getState().scenario);
+  const edited = keepStopId(stop, stops[index]);
+  const history = field === undefined ? 'push' : { group: `stop ${getStopId(edited)} ${field}` };
+  changeScene({ stops: stops.with(index, edited) }, history);
 }
 
 /** Makes the run play up to the cursor before it shows a question's answer. */
@@ -200,12 +204,14 @@ export function highlightSelection(stop: StopJson, index: number): void {
 }
 
 /** Sets the scene's title. A script gets it in its text too, where it outlasts the next edit. */
-export function writeSceneTitle(title: string): void {
+export function writeSceneTitle(typed: string): void {
+  const title = toPlainText(typed).replaceAll('\n', ' ');
   returnToScene();
   const { script } = appStore.getState().scenario;
   const isValid = parseScenario({ raftlight: 1, servers: 1, title }).ok;
   const text = script && isValid ? withScriptTitle(script.text, title, script.lines[0]?.line ?? Infinity) : undefined;
-  if (text === undefined || !rewriteScript(text, { title })) changeScene({ title });
+  if (text === undefined || !rewriteScript(text, 'scene title', { title }))
+    changeScene({ title }, { group: 'scene title' });
 }
 
 export function deleteStop(index: number): void {
@@ -229,42 +235,27 @@ function sortStops(timeline: Timeline, stops: readonly StopJson[]): readonly Sto
   return [...reached, ...later].map((stopIndex) => stops[stopIndex]).filter((stop) => stop !== undefined);
 }
 
-/** Whether `after` still has every member and item of `before`, at any depth. */
-function keepsEveryField(before: unknown, after: unknown): boolean {
-  if (after === undefined) return false;
-  if (typeof before !== 'object' || before === null) return true;
-  return Object.entries(before).every(([key, value]) => keepsEveryField(value, Reflect.get(Object(after), key)));
-}
-
-/**
- * Replaces the scenario by its edited version. Adding or moving a stop, or deleting any part of one, begins an undo
- * step, which the typing in its fields continues.
- */
-function applySceneEdit(state: AppState, scenario: Scenario): void {
-  const [before, after] = [getStops(state.scenario), getStops(scenario)];
-  const amends =
-    state.editId === lastSceneEdit().id && after.length === before.length && keepsEveryField(before, after);
-  // The guesses may belong to stops that have changed.
-  const edit = { scenario, source: toEditedOrigin(state), guesses: {}, firstGuesses: {}, dismissedStop: null };
-  appStore.getState().reviseRun((_, now) => ({ ...now, ...edit }), amends);
-  lastSceneEdit().id = appStore.getState().editId;
-}
-
 type SceneChange = Pick<Scenario, 'title' | 'secret'> & { readonly stops?: readonly StopJson[] };
 
-/** Applies an edit to the open scene. If the result is invalid, reports why and returns false. */
-export function changeScene(change: SceneChange): boolean {
+/** Applies an edit to the open scene, by default as one undo step. If the result is invalid, reports why and returns false. */
+export function changeScene(change: SceneChange, history?: History): boolean {
   returnToScene();
-  return changeShownScenario(change);
+  return changeShownScenario(change, history);
 }
 
-function changeShownScenario(change: SceneChange): boolean {
+function changeShownScenario(change: SceneChange, history?: History): boolean {
   const state = appStore.getState();
   const { stops = getStops(state.scenario), ...settings } = change;
   const parsed = parseScenario(withStopsOrNone({ ...state.scenario, ...settings }, stops));
   updateSceneEditor({ problems: parsed.ok ? [] : parsed.error.map(formatScenarioProblem) });
-  if (parsed.ok) applySceneEdit(state, parsed.value);
-  return parsed.ok;
+  if (!parsed.ok) return false;
+
+  const scenario = parsed.value;
+  for (const [index, stop] of getStops(scenario).entries()) keepStopId(stop, stops[index]);
+  // The guesses may belong to stops that have changed.
+  const edit = { scenario, source: toEditedOrigin(state), guesses: {}, firstGuesses: {}, dismissedStop: null };
+  state.reviseRun((_, now) => ({ ...now, ...edit }), history);
+  return true;
 }
 
 /** Lists the fields that the author has left empty or invalid. */

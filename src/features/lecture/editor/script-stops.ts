@@ -6,9 +6,8 @@ import { scriptRuntimePort } from '#page/store/ports.ts';
 import { currentTimeline } from '#page/store/selectors.ts';
 import { appStore } from '#page/store/store.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { pageState } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
-import { getOpenScenario } from './open-scene.ts';
+import { getEditedScenario } from './open-scene.ts';
 
 /** The stops of a script's lines are derived from its text. Typing into one edits its `say:` or its `note:` lines. */
 
@@ -61,11 +60,11 @@ export function withScriptTitle(text: string, title: string, firstStepLine: numb
   return (hasTitle ? lines.with(firstComment.line - 1, `# ${title}`) : [`# ${title}`, ...lines]).join('\n');
 }
 
-/** The store's `editId` after the latest keystroke, which the next one continues. */
-const lastEdit = pageState<{ id: number | null }>(() => ({ id: null }));
-
-/** Replaces the open script's text by one that has the same run. Returns false, and changes nothing, if it has another. */
-export function rewriteScript(text: string, members: Pick<Scenario, 'title'> = {}): boolean {
+/**
+ * Replaces the open script's text by one that has the same run. Returns false, and changes nothing, if it has another.
+ * Typing into one `field` is one undo step.
+ */
+export function rewriteScript(text: string, field: string, members: Pick<Scenario, 'title'> = {}): boolean {
   const state = appStore.getState();
   const { script } = scriptRuntimePort.get().compileScript(text, state.scenario);
   const listSteps = (attached: Scenario['script']) =>
@@ -73,7 +72,7 @@ export function rewriteScript(text: string, members: Pick<Scenario, 'title'> = {
   if (script === undefined || !isDeepEqual(listSteps(script), listSteps(state.scenario.script))) return false;
 
   // The run names its lines by number, and those have changed.
-  const scenario = { ...getOpenScenario(state), ...members, script };
+  const scenario = { ...getEditedScenario(state), ...members, script };
   const fresh = createInitialDocument(scenario, state.source, getTexts(state.language).shell);
   const timeline = currentTimeline({ ...state, ...fresh });
   timeline.extendTo({ steps: state.cursor.step + 1 });
@@ -85,10 +84,6 @@ export function rewriteScript(text: string, members: Pick<Scenario, 'title'> = {
       ? { ...branch, timeline, ...(state.branches.length > 1 && { setup: { scenario: fresh.scenario, source } }) }
       : { setup: { scenario: state.scenario, source }, ...branch },
   );
-  state.reviseRun(
-    (_, { cursor, notes }) => ({ ...fresh, branches, branchId, cursor, notes }),
-    state.editId === lastEdit().id,
-  );
-  lastEdit().id = appStore.getState().editId;
+  state.reviseRun((_, { cursor, notes }) => ({ ...fresh, branches, branchId, cursor, notes }), { group: field });
   return true;
 }

@@ -19,7 +19,7 @@ interface Props {
 }
 
 function changeOptional({ stop, index }: Props, member: 'because' | 'notes', text: TranslatedTextJson): void {
-  changeStop(index, text.en === '' ? omit(stop, member) : { ...stop, [member]: text });
+  changeStop(index, text.en === '' ? omit(stop, member) : { ...stop, [member]: text }, member);
 }
 
 /** The headline of a stop: its narration, or its question below the situation. */
@@ -32,7 +32,7 @@ export function StopWords({ stop, index }: Props) {
       look={look}
       label={label}
       text={stop[member]}
-      onChange={(text) => changeStop(index, { ...stop, [member]: text })}
+      onChange={(text) => changeStop(index, { ...stop, [member]: text }, member)}
     />
   );
 
@@ -62,7 +62,7 @@ export function StopAnswers(props: Props) {
 
   return (
     <div className="editor-answers">
-      <QuestionAnswerEditor stop={stop} index={index} onChange={(next) => changeStop(index, next)} />
+      <QuestionAnswerEditor stop={stop} index={index} onChange={(next, field) => changeStop(index, next, field)} />
       <SceneTextField
         label={author.because}
         text={stop.because}
@@ -103,7 +103,7 @@ export function LineField({ stop, kind }: { readonly stop: RunStop; readonly kin
     const edited = withNarration(script, stops, stop, kind, text);
     // Without its words, a stop that is only a `say:` would go while they are being retyped.
     const isEmptied = isOwnStop && text.trim() === '';
-    const isWritten = !isEmptied && (edited === script || rewriteScript(edited));
+    const isWritten = !isEmptied && (edited === script || rewriteScript(edited, `line ${index} ${kind}`));
     setTyped({ text, script: isWritten ? edited.trimEnd() : script, index, isRefused: !isWritten && !isEmptied });
   };
 

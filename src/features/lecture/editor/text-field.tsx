@@ -4,6 +4,7 @@ import { useAppState } from '#page/store/hooks.ts';
 import { useSceneTextLocalizer } from '#page/store/texts.ts';
 import type { TranslatedTextJson } from '#scenario/types.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
+import { toPlainText } from './plain-text.ts';
 
 interface FieldProps extends Pick<ComponentProps<'textarea'>, 'ref' | 'autoFocus' | 'placeholder'> {
   readonly label: string;
@@ -25,11 +26,11 @@ function focusNextOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
 /** The latest request for the focus that a field has followed, as its run and its number. */
 const focusRequest = pageState(() => ({ served: '' }));
 
-/** Returns a ref for the field that takes the focus when a stop or a slide has been added. */
-export function useRequestedFocus<Field extends HTMLElement>(): RefObject<Field | null> {
+/** Returns a ref for the field that takes the focus when a lecture, a stop or a slide has been added. */
+export function useRequestedFocus<Field extends HTMLElement>(isWanted = true): RefObject<Field | null> {
   const field = useRef<Field>(null);
   const request = useAppState(({ runId, sceneEditor }) =>
-    sceneEditor?.focusRequests ? `${runId} ${sceneEditor.focusRequests}` : '',
+    isWanted && sceneEditor?.focusRequests ? `${runId} ${sceneEditor.focusRequests}` : '',
   );
 
   useEffect(() => {
@@ -63,7 +64,7 @@ export function GrowingField({
           onKeyDown={focusNextOnEnter}
           placeholder={placeholder}
           value={value}
-          onChange={(event) => onChange(event.target.value)}
+          onChange={(event) => onChange(toPlainText(event.target.value))}
         />
       </div>
     </div>

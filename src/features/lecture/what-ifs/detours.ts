@@ -15,7 +15,7 @@ import { STEPS_PER_BUDGET_CHECK } from '#page/store/playback/playhead.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
 import { getRunStops, getStopFinder } from '#page/store/scene/scene-stops.ts';
-import { toSceneStopIndex } from '#page/store/scene/stop-selection.ts';
+import { getStopSelection, toSceneStopIndex } from '#page/store/scene/stop-selection.ts';
 import { currentTimeline } from '#page/store/selectors.ts';
 import { appStore } from '#page/store/store.ts';
 import type { AppState, RunCursor } from '#page/store/types.ts';
@@ -26,18 +26,19 @@ import { validateScenario } from '#scenario/validate.ts';
 import { runJob } from '#scheduler/run-job.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getLectureTexts } from '../texts/index.ts';
+import { hasLostStop } from './lost-stop.ts';
 import { getOpenWhatIf } from './open-what-if.ts';
 
 /** Offers and plays the what-ifs that a lecture has kept. None is shown before its stop's question is answered. */
 
 /** Returns the index of the open item's stop that offers a what-if, or -1 for the opening. A lost one comes last. */
-function findOfferingStop(state: AppState, { stop, stopLost }: ClassWhatIf): number {
+function findOfferingStop(state: AppState, whatIf: ClassWhatIf): number {
   const lastIndex = getRunStops(state).length - 1;
   const firstIndex = toSceneStopIndex(state, 0);
-  if (stopLost === true) return lastIndex;
+  if (hasLostStop(whatIf, getStopSelection(state.source))) return lastIndex;
 
   const hasOpening = firstIndex === 0 && getStopFinder(state).at({ step: 0, atUs: 0 }) === null;
-  return clamp(stop - 1 - firstIndex, hasOpening ? -1 : 0, lastIndex);
+  return clamp(whatIf.stop - 1 - firstIndex, hasOpening ? -1 : 0, lastIndex);
 }
 
 /** Returns the index of the stop that the reader has finished with, or -1 at the opening. Null anywhere else. */
@@ -101,7 +102,7 @@ export async function openWhatIf(whatIf: ClassWhatIf, mode: 'play' | 'end'): Pro
   const detour = createInitialDocument({ ...prepared.value, title: name }, source, shell, timeline);
   const cursor = mode === 'play' ? toCursor(whatIf.startStep) : end;
 
-  reviseRun((_, now) => withDetour(now, { ...detour, cursor }, name), false);
+  reviseRun((_, now) => withDetour(now, { ...detour, cursor }, name));
   if (cursor.step < end.step && !appStore.playhead.reducedMotion()) play();
 }
 

@@ -167,7 +167,7 @@ function revealBrokenRule(end: LabOutcome): void {
   const state = appStore.getState();
   const { secret: _, ...scenario }: Scenario = state.scenario;
   const place = restorePlace(serializePlace({ ...capturePlace(), scenario, source: { kind: 'lab', end } }));
-  if (place !== null) changePlace({ place, history: 'skip' });
+  if (place !== null) changePlace({ place, cause: 'navigation', history: 'skip' });
   const rule = findLabBrokenRule(scenario);
   if (rule !== undefined && end !== 'gaveUp') labRulesFoundByUser.update((found) => [...new Set([...found, rule])]);
 }

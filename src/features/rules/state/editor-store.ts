@@ -27,6 +27,8 @@ interface OpenRule {
   readonly name: CustomRuleName;
   readonly source: string;
   readonly isExercise: boolean;
+  /** Its record in *Your work*. Absent until something has been typed. */
+  readonly savedId?: string;
   /** The editor fills the window, or leaves room for the run. */
   readonly layout: 'full' | 'side';
 }

@@ -11,8 +11,11 @@ import { takeWindowSyncLead } from '#page/scene/projector.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { openVariant, showVariantBeside, withRaftRules } from '#page/store/branches/variants.ts';
 import { findSettingsRefusal } from '#page/store/code-refusals.ts';
+import { editRecord } from '#page/store/edit-record.ts';
 import type { LinkContext } from '#page/store/link-types.ts';
 import { watchStore } from '#page/store/page-store.ts';
+import type { PieceContent } from '#page/store/pieces.ts';
+import { NO_CONTENT, savedRules } from '#page/store/saved-work.ts';
 import { schedulePause } from '#page/store/scene/scene-actions.ts';
 import { isPresentationMode } from '#page/store/selectors.ts';
 import { appStore } from '#page/store/store.ts';
@@ -28,10 +31,10 @@ import { pageState } from '#scheduler/page-lifetime.ts';
 import { runJob } from '#scheduler/run-job.ts';
 import { EXERCISES, NAIVE_RULES } from '../model/exercises.ts';
 import { getRuleTexts } from '../texts/index.ts';
+import { getRuleLabels } from '../texts/labels.ts';
 import { getRuleEditor, type RuleEditorState, type RuleTrial } from './editor-store.ts';
 import { solvedRules } from './solved-rules.ts';
 import { getSettledVerdict, getShownCounterexample, getShownRows, toClassQuestion } from './trial.ts';
-import { findLatestAnswer, parseRuleId, saveTypedRule } from './typed-rules.ts';
 
 const background = pageState<{ job: BackgroundJobHandle | null }>(() => ({ job: null }));
 
@@ -87,20 +90,28 @@ export function openExercise(
 ): void {
   const source = solvedRules.get()[name] ?? NAIVE_RULES[name];
   openPlainCluster(name, source);
-  openEditor(name, findLatestAnswer(name) ?? source, true);
+  openEditor(name, source, true);
+
+  const latest = savedRules.get().find(({ id }) => id.startsWith(getSavedIdPrefix(name, true)));
+  if (latest !== undefined) update({ source: latest.text, savedId: latest.id });
+}
+
+/** The ID of a saved rule begins with the editor that it was typed in. */
+function getSavedIdPrefix(name: CustomRuleName, isExercise: boolean): string {
+  return `${name} ${isExercise ? 'exercise' : 'run'} `;
 }
 
 /** Opens a rule of "Your work" in the editor that it was typed in. */
-export function openSavedRule(text: string, id: string | undefined): void {
-  const owner = parseRuleId(id);
-  if (owner === null) return;
+export function openSavedRule(text: string, savedId: string): void {
+  const name = CUSTOM_RULE_NAMES.find((ruleName) => savedId.startsWith(`${ruleName} `));
+  if (name === undefined) return;
 
-  if (owner.isExercise) openExercise(owner.name);
+  if (savedId.startsWith(getSavedIdPrefix(name, true))) openExercise(name);
   else {
     closeRoute();
-    changeRule(owner.name);
+    changeRule(name);
   }
-  update({ source: text });
+  update({ source: text, savedId });
 }
 
 /** Adds the editor for the rule that a link names, and schedules its verdict. A link to a moment keeps that in view. */
@@ -136,12 +147,24 @@ export function discardEditor(): void {
   setOpenRule(undefined);
 }
 
-/** Sets the rule's text. In a lecture, typing ends the last trial, so that the presentation shows the rule again. */
+/**
+ * Sets the rule's text, and saves it, valid or not. In a lecture, typing ends the last trial, so that the presentation
+ * shows the rule again.
+ */
 export function setSource(source: string): void {
   const editor = getEditor();
-  if (editor !== undefined) saveTypedRule(editor, source);
-  if (editor?.trial?.prediction) endTrial();
-  update({ source });
+  if (editor === undefined) return;
+  if (editor.trial?.prediction) endTrial();
+  if (source === editor.source) return;
+
+  const { name, isExercise } = editor;
+  const { savedId = getSavedIdPrefix(name, isExercise) + crypto.getRandomValues(new Uint32Array(1)).join('') } = editor;
+  const labels = getRuleLabels(appStore.getState().language);
+  const toContent = (text: string): PieceContent => ({ text, title: labels.typedRule(labels.rules[name], text) });
+  // A text that has solved the exercise stays as an earlier version.
+  const before = solvedRules.get()[name] === editor.source ? NO_CONTENT : toContent(editor.source);
+  editRecord(savedRules, { id: savedId, before, after: toContent(source) }, 'skip');
+  update({ source, savedId });
 }
 
 export function showFullEditor(): void {

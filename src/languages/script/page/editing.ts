@@ -3,17 +3,17 @@ import { getSourceSceneRef } from '#page/scene/playlist.ts';
 import { getInheritedScenario, inheritsOpenRun, openTool } from '#page/scene/tools.ts';
 import { keepConversation, withCurrentBranch } from '#page/store/branches/branching.ts';
 import { findReceivedBranch, getCurrentRun, listLineage } from '#page/store/current-run.ts';
+import { editRecord } from '#page/store/edit-record.ts';
 import { getWorldAtCursor } from '#page/store/hooks.ts';
 import type { Tool } from '#page/store/inheritance.ts';
 import { createInitialDocument, type ToolRun } from '#page/store/new-place.ts';
-import { pickShareDrafts } from '#page/store/place.ts';
-import { saveScript } from '#page/store/saved-work.ts';
+import { getRecordId, pickShareDrafts } from '#page/store/place.ts';
+import { savedScripts, toScriptContent } from '#page/store/saved-work.ts';
 import { showScriptDraft } from '#page/store/script/script.ts';
 import { currentTimeline } from '#page/store/selectors.ts';
 import { appStore, capturePlace } from '#page/store/store.ts';
-import type { AppState, Place, RunDocument, ScenarioOrigin, WayBack } from '#page/store/types.ts';
+import type { AppState, History, Place, RunDocument, ScenarioOrigin, WayBack } from '#page/store/types.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { pageState } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { listScriptLines } from '#timeline/source-map.ts';
@@ -65,6 +65,8 @@ interface TextOptions {
   readonly continuesRun?: boolean;
   /** Whether the text was written from the open run, so that a reply names only the lines that differ from it. */
   readonly isWritten?: boolean;
+  /** The script's record, if it comes from *Your work*. */
+  readonly savedId?: string | undefined;
 }
 
 /** Opens a text in the editor. By default it is a script of its own, which runs under Raft's code. */
@@ -74,8 +76,10 @@ export function openText(text: string, tool: ScriptTool = 'otherScript', options
   const { scenario } = getDraft(text, appStore.getState().language, under);
   const run: ToolRun = { scenario, source: { kind: 'custom' } };
   const conversation = continuesRun ? continueConversation(run, isWritten ? text : undefined) : {};
+  const { savedId } = options;
+  const recordIds = { ...conversation.recordIds, ...(savedId !== undefined && { script: savedId }) };
 
-  openTool(tool, { ...run, fields: { ...conversation, wayBack } });
+  openTool(tool, { ...run, fields: { ...conversation, recordIds, wayBack } });
   showScriptDraft(text);
   goToLine(text.split('\n').length);
 }
@@ -92,7 +96,11 @@ function continueConversation({ scenario, source }: ToolRun, writtenAs: string |
 
   const branches = before.branches.map((branch) => (branch === received ? { ...branch, writtenAs } : branch));
   const fresh = createInitialDocument(scenario, source, getTexts(appStore.getState().language).shell);
-  return { ...keepConversation({ ...before, branches }, fresh, getVersionName), ...pickShareDrafts(before) };
+  return {
+    ...keepConversation({ ...before, branches }, fresh, getVersionName),
+    ...pickShareDrafts(before),
+    recordIds: { draft: getRecordId(before, 'draft') },
+  };
 }
 
 /**
@@ -155,18 +163,25 @@ export function getScriptText({ scriptDraft, scenario }: AppState): string {
   return scriptDraft ?? scenario.script?.text ?? '';
 }
 
-/** The store's `editId` after the latest keystroke. Until the caret moves by itself, typing is one edit. */
-const lastTypedEdit = pageState<{ id: number | null }>(() => ({ id: null }));
+/** Until the caret moves by itself, typing is one edit. */
+const TYPING = { group: 'script' };
 
 export function endTypedEdit(): void {
-  lastTypedEdit().id = null;
+  const { undoGroup, endUndoGroup } = appStore.getState();
+  if (undoGroup === TYPING.group) endUndoGroup();
+}
+
+/** Saves an edit of the open script in *Your work*. */
+export function editScriptRecord(before: string, after: string, history: History): void {
+  const id = getRecordId(appStore.getState(), 'script');
+  editRecord(savedScripts, { id, before: toScriptContent(before), after: toScriptContent(after) }, history);
 }
 
 /** Begins an edit of the script, or goes on with the one that is being typed. */
-function reviseScript(revise: (before: RunDocument, now: RunDocument) => RunDocument): void {
-  const { editId, reviseRun } = appStore.getState();
-  reviseRun(revise, editId === lastTypedEdit().id);
-  lastTypedEdit().id = appStore.getState().editId;
+function reviseScript(text: string, revise: (before: RunDocument, now: RunDocument) => RunDocument): void {
+  const before = getScriptText(appStore.getState());
+  appStore.getState().reviseRun(revise, TYPING);
+  if (text !== before) editScriptRecord(before, text, 'amend');
 }
 
 function withText(snapshot: RunDocument, text: string): RunDocument {
@@ -193,7 +208,7 @@ function withText(snapshot: RunDocument, text: string): RunDocument {
 
 /** Shows the run of a text. One that is already on show is not played again. */
 function showRunOf(text: string): void {
-  reviseScript((before, now) => withText(isRunOf(text, now) ? now : before, text));
+  reviseScript(text, (before, now) => withText(isRunOf(text, now) ? now : before, text));
 }
 
 /** Goes to a line of the editor's text, from a what-if too. */
@@ -232,7 +247,6 @@ export interface ScriptEdit {
 
 /** Applies an edit that a button or a gesture has made, as an undo step of its own. */
 export function editScript(edit: ScriptEdit): void {
-  saveScript(edit.text, getScriptText(appStore.getState()));
   endTypedEdit();
   applyEdit(edit);
   endTypedEdit();
@@ -261,7 +275,7 @@ function findStop(text: string): { readonly line: number; readonly text: string 
 
 export function applyEdit({ text, line, isTyping = false, playFrom }: ScriptEdit): void {
   const isHalfTyped = isTyping && getDraft(text).problems.some((problem) => problem.line === line);
-  if (isHalfTyped) return reviseScript((_, now) => ({ ...now, scriptDraft: text }));
+  if (isHalfTyped) return reviseScript(text, (_, now) => ({ ...now, scriptDraft: text }));
 
   showRunOf(text);
   if (playFrom === undefined) goToLine(line);

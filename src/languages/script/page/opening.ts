@@ -1,6 +1,7 @@
 import { fail, ok, type Result } from '#base/result.ts';
 import { isFirstRunUnchanged } from '#page/scene/first-run.ts';
 import { getInheritedScenario, inheritsOpenRun, openTool } from '#page/scene/tools.ts';
+import { isBlankVersion } from '#page/store/pieces.ts';
 import type { EditorRequest } from '#page/store/ports.ts';
 import { withProgressBar } from '#page/store/resource-loading.ts';
 import { savedScripts } from '#page/store/saved-work.ts';
@@ -25,6 +26,8 @@ interface InitialEditorText {
   readonly origin: 'script' | 'run' | 'example' | 'elsewhere';
   /** Set if the text was written from a run. */
   readonly written?: WrittenRun;
+  /** Set if it comes from *Your work*. */
+  readonly savedId?: string | undefined;
 }
 
 export async function prepareEditor(request: EditorRequest): Promise<() => void> {
@@ -34,9 +37,10 @@ export async function prepareEditor(request: EditorRequest): Promise<() => void>
     return () => openEditor(opening, 'scriptEditor');
   }
 
-  const text = request.kind === 'text' ? request.text : getExample(request.name);
+  const text = request.kind === 'saved' ? request.text : getExample(request.name);
+  const savedId = request.kind === 'saved' ? request.id : undefined;
   await prepareDraft(text, undefined, getInheritedScenario('otherScript'));
-  return () => openEditor(ok({ text, origin: 'elsewhere' }), 'otherScript');
+  return () => openEditor(ok({ text, origin: 'elsewhere', savedId }), 'otherScript');
 }
 
 /**
@@ -58,9 +62,10 @@ export async function prepareOpening(): Promise<Result<InitialEditorText, Unwrit
   const { scenario, cursor } = state;
   const timeline = currentTimeline(state);
 
-  const [latest] = savedScripts.get();
+  const latest = savedScripts.get().find((script) => !isBlankVersion(script));
   let opening: InitialEditorText = { text: getExample('takeover'), origin: 'example' };
-  if (latest !== undefined) opening = { text: normalizeLineBreaks(latest), origin: 'elsewhere' };
+  if (latest !== undefined)
+    opening = { text: normalizeLineBreaks(latest.text), origin: 'elsewhere', savedId: latest.id };
   const ownText = findClosedDraft(state) ?? scenario.script?.text;
   const usesRun = inheritsOpenRun('scriptEditor');
   if (usesRun && ownText !== undefined) opening = { text: ownText, origin: 'script' };
@@ -96,14 +101,19 @@ function openEditor(opening: Result<InitialEditorText, Unwritable>, tool: Script
     return setNotice({ kind: 'info', text: scriptTexts.unwritable[opening.error], action });
   }
 
-  const { text, origin, written } = opening.value;
+  const { text, origin, written, savedId } = opening.value;
   if (origin === 'script') {
     openTool(tool);
     return showScriptDraft(text);
   }
 
   const toRun: WayBack | null = tool === 'scriptEditor' ? { reason: 'script', text, place: capturePlace() } : null;
-  openText(text, tool, { wayBack: toRun, under: getCodeOwner(opening.value, tool), isWritten: origin === 'run' });
+  openText(text, tool, {
+    wayBack: toRun,
+    under: getCodeOwner(opening.value, tool),
+    isWritten: origin === 'run',
+    savedId,
+  });
   // The script takes the run's place, so the user's earlier work would seem lost.
   const wayBack = { label: scriptEditor.backToRun, run: undo };
   const differences = written === undefined ? [] : describeRunDifferences(written, texts);

@@ -59,7 +59,7 @@ export function showVariantBeside(
 ): readonly ScenarioProblem[] {
   const state = appStore.getState();
   const { id, timeline } = getCurrentBranch(state);
-  state.renameBranch(id, names[0], true);
+  state.renameBranch(id, names[0], 'amend');
 
   const variant = createVariant(state.scenario, timeline, change);
   if (variant.ok) state.addBesideBranch(variant.value, names[1]);

@@ -2,6 +2,7 @@ import { getStops } from '#scenario/types.ts';
 import { carryStops, sortTimedStops } from '#timeline/editing/carry-stops.ts';
 import { findOriginalSceneBranch, getCurrentBranch, isSceneDraft, isShownToOthers } from '../current-run.ts';
 import type { AppState, RunDocument } from '../types.ts';
+import { keepStopId } from './stop-ids.ts';
 import { withStopsOrNone } from './stop-list.ts';
 
 /** A what-if leaves a scene's texts behind, because they tell of the old run. A scene that is being edited keeps them. */
@@ -29,7 +30,9 @@ export function withEditedScene(state: AppState, next: RunDocument): RunDocument
 
   const { title, about } = state.scenario;
   const own = getStops(state.scenario);
-  const carried = carryStops(own, getCurrentBranch(state).timeline, getCurrentBranch(next).timeline);
+  const carried = carryStops(own, getCurrentBranch(state).timeline, getCurrentBranch(next).timeline).map(
+    (stop, index) => keepStopId(stop, own[index]),
+  );
   // A new branch may bring stops, as a run from the search does.
   const isNewBranch = state.branches.every(({ id }) => id !== next.branchId);
   const added = isNewBranch ? getStops(next.scenario).filter((stop) => !own.includes(stop)) : [];

@@ -80,5 +80,5 @@ export function replaceBranchTimeline(id: number, timeline: Timeline): void {
 
 /** Switches to a new child of the current branch without interrupting playback. */
 export function continueOnNewBranch(fresh: Omit<Branch, 'id' | 'parent' | 'stops'>, stops?: readonly StopJson[]): void {
-  appStore.setState((state) => ({ ...withNewBranch(state, fresh, stops), editId: state.editId + 1 }));
+  appStore.setState((state) => ({ ...withNewBranch(state, fresh, stops), editId: state.editId + 1, undoGroup: null }));
 }

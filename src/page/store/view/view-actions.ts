@@ -4,6 +4,7 @@ import type { RuleName } from '#raft/rules/catalog.ts';
 import type { LogicalClockKind, PictureName } from '#scenario/types.ts';
 import { currentTimeline } from '../selectors.ts';
 import { appStore } from '../store.ts';
+import type { Place } from '../types.ts';
 import type { PaneChoice } from './pane-choice.ts';
 import type { ViewState } from './view.ts';
 import type { JumpSubject, QueryKind } from './view-types.ts';
@@ -114,7 +115,7 @@ export function editCommandDraft(commandDraft: string): void {
   appStore.setState({ commandDraft });
 }
 
-export function editShareDraft(change: Partial<Pick<ViewState, 'noteDrafts' | 'titleDraft'>>): void {
+export function editShareDraft(change: Partial<Pick<Place, 'noteDrafts' | 'titleDraft' | 'recordIds'>>): void {
   appStore.setState(change);
 }
 

@@ -226,7 +226,7 @@ it('keeps one earlier version for a typed change, and shows the text of the vers
   typeLine(2, ['with: reads=l', 'with: reads=log', 'with: reads=lease', 'with: reads=readIndex']);
   expect([getState().branches.length, getState().undoStack.length]).toEqual([2, length + 1]);
 
-  changePlace({ place: copyPlaceThroughJson(), history: 'skip' });
+  changePlace({ place: copyPlaceThroughJson(), cause: 'navigation', history: 'skip' });
   getState().switchBranch(1);
   expect([getState().scriptDraft, getScriptLine(getState())]).toEqual([STALE, 2]);
 });

@@ -27,6 +27,7 @@ import { getScriptLine } from '#page/store/script/script.ts';
 import { currentTimeline } from '#page/store/selectors.ts';
 import { appStore } from '#page/store/store.ts';
 import { allowMotion, openRun } from '../../../page/page.tsx';
+import { listTexts } from '../../../page/saved-work.ts';
 import { startTestPage } from '../../../page/test-page.ts';
 
 const { getState } = appStore;
@@ -54,7 +55,7 @@ it('keeps the run during a half-typed line, and then plays up to the mistake', (
 
   editScript({ text, line: 3 });
   expect(getState().scenario.script).toMatchObject({ text, lines: [{ line: 1 }] });
-  expect(savedScripts.get()[0]).toBe(text);
+  expect(listTexts(savedScripts)[0]).toBe(text);
 });
 
 it.each(['beforeunload', 'pagehide'])('hands the last keystrokes to the store before a reload, at %s', async (type) => {

@@ -36,7 +36,7 @@ import {
 } from './edit-store.ts';
 import { findUneditedBranch } from './edited-branch.ts';
 import { followProgram } from './follow-program.ts';
-import { createProgramId, EXERCISE_PROGRAM_ID, findProgram, identifyProgram } from './programs.ts';
+import { createProgramId, EXERCISE_PROGRAM_ID, findProgram } from './programs.ts';
 import { cancelPendingRun, runCode } from './run-code.ts';
 
 function getSpec(): ClusterSpec {
@@ -67,7 +67,7 @@ function openBasicRaft(removedId?: string): void {
 
   const { shell, listing } = getListingTexts(state.language);
   const basicRaft = createInitialDocument(defaultScenario, { kind: 'custom' }, shell);
-  state.reviseRun((_, now) => withDetour(now, basicRaft, listing.name), false);
+  state.reviseRun((_, now) => withDetour(now, basicRaft, listing.name));
 
   const line = getListing(getSpec().raft).lines.find(({ id }) => id === removedId);
   if (line !== undefined) removeCodeLine(line.id);
@@ -83,11 +83,10 @@ function isUnfinished({ text, running }: Pick<CodeDraft, 'text' | 'running'>): b
   return !equalsIgnoringBlankLines(text, running);
 }
 
-/** Returns the run's code as a program. Raft's listing is the start of a new one. */
+/** Returns the run's code as the start of a new program. */
 function createDraft(): CodeDraft {
   const running = getProgramText(getSpec());
-  const programId = getSpec().code === undefined ? createProgramId() : identifyProgram(running);
-  return { programId, text: running, running, row: 1, isOpen: false };
+  return { programId: createProgramId(), text: running, running, row: 1, isOpen: false };
 }
 
 /** Opens the editor with a program. If that displaces one that never ran, says where it is. */
@@ -179,7 +178,7 @@ export function tryOwnBug(rule: RuleName = 'voteRule'): void {
 }
 
 /** Opens a program from anywhere, valid or not, and runs it. If `text` is an earlier version, that becomes its text. */
-export function openProgram(text: string, programId = identifyProgram(text)): void {
+export function openProgram(text: string, programId = createProgramId()): void {
   showEditableCode();
 
   const program = { programId, row: 1, running: getProgramText(getSpec()), isOpen: true };

@@ -17,7 +17,7 @@ import { setEditingCode } from '#page/store/view/view-actions.ts';
 import { onPageEnd, onPageStart } from '#scheduler/page-lifetime.ts';
 import type { EditEffect } from '../../model/edit-effect.ts';
 import { getProgramText, getProgramTitle, getRaftText } from '../../model/text-edits.ts';
-import { EXERCISE_PROGRAM_ID, editProgram, findProgram, identifyProgram } from './programs.ts';
+import { createProgramId, EXERCISE_PROGRAM_ID, editProgram, findProgram } from './programs.ts';
 
 declare module '#page/store/types.ts' {
   interface CodeExercise {
@@ -73,7 +73,7 @@ function restoreOpenProgram(): void {
   if (typeof running !== 'string') return;
 
   const isExercise = findProgram(EXERCISE_PROGRAM_ID)?.text === (text ?? running);
-  const id = programId ?? (isExercise ? EXERCISE_PROGRAM_ID : identifyProgram(text ?? running));
+  const id = programId ?? (isExercise ? EXERCISE_PROGRAM_ID : createProgramId());
   if (text !== undefined && findProgram(id) === undefined && text !== running)
     editProgram(id, { text, title: getTitle(text) });
   setTabProgram({ programId: id, running, row });

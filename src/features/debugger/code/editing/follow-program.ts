@@ -11,7 +11,7 @@ import { getPageSignal, onPageStart } from '#scheduler/page-lifetime.ts';
 import { equalsIgnoringBlankLines, getProgramText } from '../../model/text-edits.ts';
 import { allowsEditing, findDraft, saveEdit, setOpenProgram } from './edit-store.ts';
 import { EXERCISE_PROGRAM_ID, findProgram } from './programs.ts';
-import { areOneEditApart, runAfterDelay, runCode } from './run-code.ts';
+import { runAfterDelay, runCode } from './run-code.ts';
 
 /** Keeps the run up to date with its program: after typing, after another tab's edit, and after Back in the exercise. */
 
@@ -75,20 +75,10 @@ export function typeIntoDraft(text: string, row: number, before = findDraft()?.t
   scheduleRun(TYPING_PAUSE_MS, true);
 }
 
-/** Saves the page's undo or redo of an edit as an edit of the exercise's program, unless that has changed since. */
-function saveUndoneEdit(state: AppState, before: AppState): void {
-  if (!areOneEditApart(currentTimeline(state), currentTimeline(before))) return;
-
-  const draft = findDraft();
-  if (draft?.programId === EXERCISE_PROGRAM_ID && isRunning(draft.text, currentTimeline(before).spec))
-    saveEdit(draft, draft.running, draft.text);
-}
-
 watchStore(appStore, (state, before) => {
   const isOtherRun = currentTimeline(state).spec !== currentTimeline(before).spec || state.source !== before.source;
   const beginsToFollow = followsProgram(state) && !followsProgram(before);
 
-  if (isOtherRun) saveUndoneEdit(state, before);
   if (isOtherRun || beginsToFollow) followProgram();
 });
 

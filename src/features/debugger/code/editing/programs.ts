@@ -1,16 +1,9 @@
 import { getDialogTexts } from '#page/dialogs/texts/index.ts';
+import { editRecord } from '#page/store/edit-record.ts';
 import { getStorageKey } from '#page/store/persisted.ts';
+import { mergePieces, type PieceContent, readPieces, type SavedPiece, withVersions } from '#page/store/pieces.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
-import {
-  deleteEarlierVersion,
-  isSavedPiece,
-  listSupersededTexts,
-  MAX_EARLIER_VERSIONS,
-  mergePieces,
-  type SavedPiece,
-  savedPrograms,
-  withVersions,
-} from '#page/store/saved-work.ts';
+import { MAX_EARLIER_VERSIONS, savedPrograms } from '#page/store/saved-work.ts';
 import { sessionValue } from '#page/store/session-value.ts';
 import { appStore } from '#page/store/store.ts';
 import { onPageStart } from '#scheduler/page-lifetime.ts';
@@ -23,12 +16,7 @@ import { onPageStart } from '#scheduler/page-lifetime.ts';
 /** The program that the user writes in the exercise. */
 export const EXERCISE_PROGRAM_ID = 'exercise';
 
-export interface ProgramRecord extends SavedPiece {
-  /** The code that was running at the last edit. An exercise reopens with it if the text is invalid. */
-  readonly ranText?: string | undefined;
-}
-
-interface ProgramEdit extends Pick<ProgramRecord, 'text' | 'title' | 'ranText'> {
+interface ProgramEdit extends Pick<PieceContent, 'text' | 'title' | 'ranText'> {
   /**
    * The text before the edit. A small edit supersedes it. After a large edit, or if this is omitted, the stored text is
    * kept as an earlier version.
@@ -40,30 +28,17 @@ export function createProgramId(): string {
   return crypto.getRandomValues(new Uint32Array(2)).join('-');
 }
 
-export function findProgram(id: string, programs = savedPrograms.get()): ProgramRecord | undefined {
+export function findProgram(id: string, programs = savedPrograms.get()): SavedPiece | undefined {
   return programs.find((program) => program.id === id);
 }
 
-/** Returns the ID of the program, other than the exercise's, that has this text. Without one, returns a new ID. */
-export function identifyProgram(text: string): string {
-  const found = savedPrograms.get().find((program) => program.text === text && program.id !== EXERCISE_PROGRAM_ID);
-  if (found?.id !== undefined) return found.id;
-
-  const id = createProgramId();
-  const withId = (program: SavedPiece): SavedPiece =>
-    program.id === undefined && program.text === text ? { ...program, id } : program;
-  if (found !== undefined) savedPrograms.update((programs) => programs.map(withId));
-  return id;
-}
-
-export function editProgram(id: string, { before, ...edit }: ProgramEdit): void {
-  // An edit is later than the text that its author saw, even if the clock was set back.
-  const savedAtMs = Math.max(Date.now(), (findProgram(id)?.savedAtMs ?? 0) + 1);
+/** Saves an edit, which the code editor's own undo takes back. */
+export function editProgram(id: string, { before = '', ...after }: ProgramEdit): void {
   const versionsBefore = countEarlierVersions(id);
-  addVersions(id, [{ ...edit, savedAtMs }], before === undefined ? [] : listSupersededTexts(edit.text, before));
+  editRecord(savedPrograms, { id, before: { ...after, text: before }, after }, 'skip');
 
   // One version goes for each new one, so a program that is stored with more than the limit keeps that many.
-  if (countEarlierVersions(id) > Math.max(versionsBefore, MAX_EARLIER_VERSIONS)) deleteOldestVersion(id, edit.title);
+  if (countEarlierVersions(id) > Math.max(versionsBefore, MAX_EARLIER_VERSIONS)) deleteOldestVersion(id, after.title);
 }
 
 function countEarlierVersions(id: string): number {
@@ -74,7 +49,7 @@ function countEarlierVersions(id: string): number {
 function deleteOldestVersion(id: string, title: string): void {
   const oldest = findProgram(id)?.earlier?.at(-1);
   if (oldest === undefined) return;
-  deleteEarlierVersion(savedPrograms, id, oldest.text);
+  savedPrograms.update((programs) => withVersions(programs, id, [], oldest));
 
   const { language, setNotice } = appStore.getState();
   const { dialogs, betweenSentences } = getDialogTexts(language);
@@ -91,16 +66,12 @@ function deleteOldestVersion(id: string, title: string): void {
   });
 }
 
-export function addVersions(id: string, added: readonly ProgramRecord[], outdated: readonly string[] = []): void {
-  savedPrograms.update((programs) => withVersions(programs, id, added, outdated));
-}
-
 /** Recovers the programs that full storage had refused, which a tab that is reloaded from version 0.14 may bring. */
 onPageStart(() => {
-  const backup = sessionValue<ProgramRecord[]>(getStorageKey('unwrittenPrograms'));
+  const backup = sessionValue<unknown[]>(getStorageKey('unwrittenPrograms'));
   const records = backup.get();
   if (!Array.isArray(records)) return;
 
   backup.set(null);
-  savedPrograms.update((programs) => mergePieces(programs, records.filter(isSavedPiece)));
+  savedPrograms.update((programs) => mergePieces(programs, readPieces(records)));
 });

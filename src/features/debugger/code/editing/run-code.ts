@@ -1,18 +1,20 @@
 import type { Job } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
 import { ok } from '#base/result.ts';
-import type { ClusterSpec } from '#engine/cluster/types.ts';
 import { getListingTexts } from '#languages/code/texts/listing.ts';
 import { listChangedSettings } from '#page/commands/settings-form.ts';
 import { describeLapses } from '#page/store/branches/action-edit.ts';
 import { getBranchScenario, withCurrentBranch } from '#page/store/branches/branching.ts';
 import { getCodeExercise, getCurrentBranch, getExampleRun, getRunRules } from '#page/store/current-run.ts';
+import { editRecord } from '#page/store/edit-record.ts';
+import type { PieceContent } from '#page/store/pieces.ts';
 import { MAX_SYNC_SEEK_STEPS } from '#page/store/playback/look-ahead.ts';
 import { clampCursorToRun } from '#page/store/playback/playhead.ts';
 import { withLoadError, withProgressBar } from '#page/store/resource-loading.ts';
+import { savedPrograms } from '#page/store/saved-work.ts';
 import { currentTimeline, isPresentationMode } from '#page/store/selectors.ts';
 import { appStore, keepEditedScene } from '#page/store/store.ts';
-import type { AppState, Branch, RunCursor, RunDocument } from '#page/store/types.ts';
+import type { AppState, Branch, History, RunCursor, RunDocument } from '#page/store/types.ts';
 import { endFirstVisit } from '#page/store/view/page-actions.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
@@ -25,6 +27,7 @@ import { type EditEffect, findEditEffect } from '../../model/edit-effect.ts';
 import { equalsIgnoringBlankLines, getProgramText, getRaftText } from '../../model/text-edits.ts';
 import { findDraft, setLastEdit, setOpenProgram } from './edit-store.ts';
 import { findUneditedBranch, type Rerun, withEditedRun, withoutEdits, withReruns } from './edited-branch.ts';
+import { EXERCISE_PROGRAM_ID, findProgram } from './programs.ts';
 
 interface EditOptions {
   /** Typing is one undo step, and stays in its what-if even while the text is the original's. */
@@ -34,14 +37,7 @@ interface EditOptions {
   readonly lineId?: string | undefined;
 }
 
-const latest = pageState(() => ({ controller: new AbortController(), typedEditId: -1 }));
-
-/** For the run that an edit has made, the one that undo returns to. A spec outlasts a hidden run's timeline. */
-const runsBeforeEdit = new WeakMap<ClusterSpec, ClusterSpec>();
-
-export function areOneEditApart(one: Timeline, other: Timeline): boolean {
-  return runsBeforeEdit.get(one.spec) === other.spec || runsBeforeEdit.get(other.spec) === one.spec;
-}
+const latest = pageState(() => ({ controller: new AbortController() }));
 
 /** Runs a valid program in a what-if, and goes to the first event that an edit changes. A later call supersedes this one. */
 export async function runCode(text: string, options: EditOptions = {}): Promise<void> {
@@ -185,17 +181,25 @@ function showRun(
 ): void {
   const state = appStore.getState();
   const draft = findDraft();
-  const amends = isTyped && state.editId === latest().typedEditId;
+  let history: History = isTyped ? { group: 'code' } : 'push';
+  if (isCatchingUp) history = 'amend';
 
   endFirstVisit();
-  if (isCatchingUp) state.amendRun((now) => keepEditedScene(revise(now)));
-  else state.reviseRun((_, now) => keepEditedScene(revise(now)), amends);
+  state.reviseRun((_, now) => keepEditedScene(revise(now)), history);
+  if (draft === null) return;
 
-  const timeline = currentTimeline(appStore.getState());
-  const before = amends ? runsBeforeEdit.get(currentTimeline(state).spec) : currentTimeline(state).spec;
-  if (!isCatchingUp && before !== undefined) runsBeforeEdit.set(timeline.spec, before);
-  latest().typedEditId = isTyped && !isCatchingUp ? appStore.getState().editId : -1;
-  if (draft !== null) setOpenProgram({ ...draft, running: getProgramText(timeline.spec) });
+  const running = getProgramText(currentTimeline(appStore.getState()).spec);
+  setOpenProgram({ ...draft, running });
+  if (!isCatchingUp) addExerciseToUndoStep(draft.programId, getProgramText(currentTimeline(state).spec), running);
+}
+
+/** All runs of the exercise have its program's latest text, so undoing an edit of a run must undo it there too. */
+function addExerciseToUndoStep(id: string, textBefore: string, text: string): void {
+  const program = id === EXERCISE_PROGRAM_ID ? findProgram(id) : undefined;
+  if (program?.text !== text) return;
+
+  const toContent = (code: string): PieceContent => ({ text: code, title: program.title, ranText: code });
+  editRecord(savedPrograms, { id, before: toContent(textBefore), after: toContent(text) }, 'amend');
 }
 
 function notify(sentences: readonly string[]): void {
