@@ -10,7 +10,7 @@ import { CheckboxField } from '#page/controls/fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
 import { usePlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { withReplacedScenario } from '#page/scene/quiz.ts';
-import type { LinkPurpose } from '#page/sharing/disclosure.ts';
+import { discloseLecture, type LinkPurpose } from '#page/sharing/disclosure.ts';
 import { downloadFile, getCsvSeparator, titleToFileName } from '#page/sharing/save-file.ts';
 import { buildLectureHash } from '#page/sharing/share.ts';
 import { CopyField, ShareOption } from '#page/sharing/share-dialog.tsx';
@@ -25,8 +25,9 @@ import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '#page/store/view/pa
 import { getItemName, type Lecture, type Playlist, type Slide } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
 import { loadPlaylistScene } from '#scenario/library/scene.ts';
-import { isLinkTooLong } from '#scenario/links/link.ts';
+import { isLinkTooLarge, isLinkTooLong } from '#scenario/links/link.ts';
 import { formatSceneLink, type LinkViewOptions } from '#scenario/links/scene-link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { runJob } from '#scheduler/run-job.ts';
 import { getHostNamer } from '#texts/host-namer.ts';
 import { loadProtocolTexts } from '#texts/protocols/load.ts';
@@ -53,7 +54,9 @@ export default function ShareLectureDialog({ request }: { readonly request: Feat
   const [withSpeakerNotes, setWithSpeakerNotes] = useState(false);
   const [opensPresentation, setOpensPresentation] = useState(false);
   const [problems, setProblems] = useState<readonly string[]>([]);
-  const link = useLectureLink(lecture, withSpeakerNotes ? 'speaker' : 'students', opensPresentation);
+  const purpose = withSpeakerNotes ? 'speaker' : 'students';
+  const link = useLectureLink(lecture, purpose, opensPresentation);
+  const isLong = link !== null && (link.isTooLarge || isLinkTooLong(link.url));
 
   const hasNotes = lecture.list.some(({ own }) => own !== undefined && hasSpeakerNotes(own.scenario));
   const whatIfs = lecture.list.flatMap((item) => item.whatIfs ?? []);
@@ -62,16 +65,27 @@ export default function ShareLectureDialog({ request }: { readonly request: Feat
   return (
     <ModalDialog title={course.title(name)}>
       <div className="share-form">
-        <p className="window-note">{course.about(whatIfs.length)}</p>
-        <CopyField
-          label={course.link}
-          text={link ?? dialogs.share.making}
-          isReady={link !== null}
-          button={dialogs.share.copy}
-          copied={playlists.copied}
-          onProblem={reportProblem}
-        />
-        {link !== null && isLinkTooLong(link) && <p className="window-note">{course.tooLong}</p>}
+        {link?.isTooLarge !== true && (
+          <>
+            <p className="window-note">{course.about(whatIfs.length)}</p>
+            <CopyField
+              label={course.link}
+              text={link?.url ?? dialogs.share.making}
+              isReady={link !== null}
+              button={dialogs.share.copy}
+              copied={playlists.copied}
+              onProblem={reportProblem}
+            />
+          </>
+        )}
+        {isLong && (
+          <>
+            <p className="window-note">{link.isTooLarge ? dialogs.share.tooLarge : course.tooLong}</p>
+            <div className="share-row">
+              <SaveLectureButton {...request} purpose={purpose} />
+            </div>
+          </>
+        )}
         {isLocalUrl(getPageBaseUrl().url) && <p className="window-note">{embed.onlyHere}</p>}
         {hasNotes && (
           <CheckboxField
@@ -80,34 +94,67 @@ export default function ShareLectureDialog({ request }: { readonly request: Feat
             onChange={setWithSpeakerNotes}
           />
         )}
-        <CheckboxField label={course.opensPresentation} checked={opensPresentation} onChange={setOpensPresentation} />
+        {link?.isTooLarge !== true && (
+          <CheckboxField label={course.opensPresentation} checked={opensPresentation} onChange={setOpensPresentation} />
+        )}
         <ValidationErrorList problems={problems} />
-        <Exports {...request} onProblem={reportProblem} />
+        <Exports {...request} purpose={purpose} onProblem={reportProblem} />
       </div>
     </ModalDialog>
   );
 }
 
+interface LectureLink {
+  readonly url: string;
+  /** Whether it is beyond what a page can open. */
+  readonly isTooLarge: boolean;
+}
+
+async function buildLectureLink(lecture: Lecture, purpose: LinkPurpose, view: LinkViewOptions): Promise<LectureLink> {
+  const hash = await buildLinkHash(lecture, purpose, view);
+  return { url: getPageBaseUrl().url + hash, isTooLarge: await isLinkTooLarge(hash, deflateCompression) };
+}
+
 /** Null while the link for these very options is being built, so that no earlier one with speaker notes is copied. */
-function useLectureLink(lecture: Lecture, purpose: LinkPurpose, opensPresentation: boolean): string | null {
+function useLectureLink(lecture: Lecture, purpose: LinkPurpose, opensPresentation: boolean): LectureLink | null {
   const pending = useMemo(
-    () => buildLinkHash(lecture, purpose, opensPresentation ? { mode: 'presentation' } : {}),
+    () => buildLectureLink(lecture, purpose, opensPresentation ? { mode: 'presentation' } : {}),
     [lecture, purpose, opensPresentation],
   );
-  const [built, setBuilt] = useState<{ readonly pending: Promise<string>; readonly hash: string } | null>(null);
+  const [built, setBuilt] = useState<{ readonly pending: Promise<LectureLink>; readonly link: LectureLink } | null>(
+    null,
+  );
 
   useEffect(() => {
     let isCurrent = true;
-    void pending.then((hash) => isCurrent && setBuilt({ pending, hash }));
+    void pending.then((link) => isCurrent && setBuilt({ pending, link }));
     return () => {
       isCurrent = false;
     };
   }, [pending]);
-  return built?.pending === pending ? getPageBaseUrl().url + built.hash : null;
+  return built?.pending === pending ? built.link : null;
 }
 
-function Exports(props: FeatureSlotProps['scenes'] & { readonly onProblem: (problem: string) => void }) {
-  const { lecture, name } = props;
+type FileProps = FeatureSlotProps['scenes'] & { readonly purpose: LinkPurpose };
+
+const toFileName = (lectureName: string): string => titleToFileName(lectureName) || 'raftlight';
+
+/** Saves what the link holds as a file. */
+function SaveLectureButton({ lecture, name, purpose }: FileProps) {
+  const { course } = useFeatureTexts(getPicturesTexts).figures;
+  const save = async (): Promise<void> => {
+    const text = formatPlaylistFile(await discloseLecture(lecture, purpose));
+    downloadFile(`${toFileName(name)}.raftlight.json`, text, 'application/json');
+  };
+  return (
+    <Button variant="secondary" onClick={() => void save()}>
+      {course.saveLecture}
+    </Button>
+  );
+}
+
+function Exports(props: FileProps & { readonly onProblem: (problem: string) => void }) {
+  const { lecture, name, purpose } = props;
   const { list } = lecture;
   const texts = useFeatureTexts(getPicturesTexts);
   const { course, handout } = texts.figures;
@@ -130,18 +177,16 @@ function Exports(props: FeatureSlotProps['scenes'] & { readonly onProblem: (prob
     };
   });
 
-  const hash = links?.hash ?? '';
-  const file = titleToFileName(name) || 'raftlight';
+  const hash = links?.hash ?? null;
+  const file = toFileName(name);
   const isReady = simulated !== null && links !== null;
   const questions = scenes.flatMap(getQuizItems);
   const linkedCount = questions.filter(({ caveat }) => caveat !== null).length;
   const hasQuestions = isReady && questions.length > 0;
   const hasHandout = hasQuestions || (isReady && list.some(({ slide, whatIfs }) => (slide ?? whatIfs) !== undefined));
 
-  const saveLecture = (): void =>
-    downloadFile(`${file}.raftlight.json`, formatPlaylistFile(lecture), 'application/json');
   const savePage = (): void =>
-    downloadFile(`${file}.html`, buildCoursePageHtml(name, getPageBaseUrl().url + hash, scenes, texts), 'text/html');
+    downloadFile(`${file}.html`, buildCoursePageHtml(name, hash, scenes, texts), 'text/html');
   const saveGift = (): void => {
     const asking = scenes.filter((scene) => getQuizItems(scene).length > 0);
     const categories = asking.map((scene) => quizToGift(scene.title, getQuizItems(scene), quiz));
@@ -176,9 +221,7 @@ function Exports(props: FeatureSlotProps['scenes'] & { readonly onProblem: (prob
       <ShareOption title={course.files}>
         <SandboxWarning />
         <div className="share-row">
-          <Button variant="secondary" onClick={saveLecture}>
-            {course.saveLecture}
-          </Button>
+          <SaveLectureButton lecture={lecture} name={name} purpose={purpose} />
           <Button variant="secondary" disabled={!isReady} onClick={savePage}>
             {course.savePage}
           </Button>
@@ -275,7 +318,8 @@ async function* simulateScenes(list: Playlist, context: QuizContext): AsyncJob<r
 }
 
 interface CourseLinks {
-  readonly hash: string;
+  /** Null if the lecture is too large for a link. */
+  readonly hash: string | null;
   readonly embeds: readonly string[];
 }
 
@@ -292,7 +336,8 @@ async function buildCourseLinks(lecture: Lecture): Promise<CourseLinks> {
   const embeds: string[] = [];
   for (const { whatIfs: _, ...item } of lecture.list)
     embeds.push(await buildLinkHash({ list: [item] }, 'students', { mode: 'embed' }));
-  return { hash: await buildLinkHash(lecture, 'students'), embeds };
+  const hash = await buildLinkHash(lecture, 'students');
+  return { hash: (await isLinkTooLarge(hash, deflateCompression)) ? null : hash, embeds };
 }
 
 /**
@@ -337,11 +382,12 @@ function toHtml(node: SlideNode): string {
 /** Builds a standalone HTML page with the link, the schedule and the embedded scenes. */
 function buildCoursePageHtml(
   name: string,
-  link: string,
+  hash: string | null,
   scenes: readonly PlannedScene[],
   texts: PicturesTexts,
 ): string {
   const { columns, plan } = texts.figures.course;
+  const link = hash === null ? null : escapeHtml(getPageBaseUrl().url + hash);
   const row = (tag: string, cells: readonly string[]): string =>
     `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join('')}</tr>`;
   return [
@@ -349,7 +395,9 @@ function buildCoursePageHtml(
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     `<title>${escapeHtml(name)}</title>`,
     '<style>body { max-width: 60em; margin: auto; padding: 1em; font-family: sans-serif } td, th { padding-right: 1em; text-align: left }</style>',
-    `<h1>${escapeHtml(name)}</h1>\n<p><a href="${escapeHtml(link)}">${escapeHtml(link)}</a></p>\n<h2>${escapeHtml(plan)}</h2>\n<table>`,
+    `<h1>${escapeHtml(name)}</h1>`,
+    ...(link === null ? [] : [`<p><a href="${link}">${link}</a></p>`]),
+    `<h2>${escapeHtml(plan)}</h2>\n<table>`,
     row('th', columns.slice(0, 2)),
     ...scenes.map(({ minutes, title }) => row('td', [minutes, title])),
     `</table>\n${buildEmbedHtml(scenes, texts)}\n`,

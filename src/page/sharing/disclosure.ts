@@ -26,21 +26,21 @@ import { PLAIN_PICTURE } from '../store/view/pane-choice.ts';
 import { toLinkDebug } from './link-debug.ts';
 
 /**
- * The one gate for what leaves the page. Every link and piece of embed code is built from what `disclose` returns, or from
- * its parts for a scenario and a playlist. A saved file is the user's own copy, and has the whole scenario.
+ * The one gate for what leaves the page. Every link, file and piece of embed code that *Share* offers is built from what
+ * `disclose` returns, or from its parts for a scenario and a lecture. A backup is the user's own copy, and has everything.
  */
 
 /** `notes` are those of senders, `queries` the breakpoints and watches, and `original` the run that a what-if has left. */
 type PrivatePart = 'speakerNotes' | 'comments' | 'notes' | 'title' | 'queries' | 'original';
 
 const PERMITTED = {
-  /** A link whose author has ticked the speaker notes. */
+  /** A link or a file whose author has ticked the speaker notes. */
   speaker: ['speakerNotes', 'comments', 'notes', 'title', 'queries', 'original'],
-  /** Any other link from *Share* or a playlist, and the address bar. */
+  /** Any other link or file of a run, and the address bar. */
   recipient: ['comments', 'notes', 'title', 'queries', 'original'],
   /** Every character makes a code harder to scan, so it has no title either. */
   qrCode: ['queries'],
-  /** Embed code, a course's links, and what a class takes home. */
+  /** Embed code, a lecture's link and file, and what a class takes home. */
   students: ['title'],
 } as const satisfies Record<string, readonly PrivatePart[]>;
 

@@ -3,6 +3,7 @@ import { setPageTimeout } from '#scheduler/page-lifetime.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { getCurrentBranch } from '../store/current-run.ts';
 import { appStore } from '../store/store.ts';
+import { discloseScenario, type LinkPurpose } from './disclosure.ts';
 
 /**
  * Delay before revoking the blob URL, in ms. Safari reads it only after the click is handled and the user has
@@ -20,8 +21,8 @@ export function downloadFile(name: string, content: string | Blob, type = 'text/
 }
 
 /** Downloads the current branch as a scenario file. `title` replaces the scenario's own. */
-export function downloadScenario(title: string | null = null): void {
-  const { name, text } = buildScenarioFile(title);
+export async function downloadScenario(purpose: LinkPurpose, title: string | null = null): Promise<void> {
+  const { name, text } = await buildScenarioFile(purpose, title);
   downloadFile(name, text, 'application/json');
 }
 
@@ -34,9 +35,14 @@ export function getCsvSeparator(): ',' | ';' {
 }
 
 /** Returns the file name and contents for saving the current branch's scenario. */
-export function buildScenarioFile(title: string | null = null): { name: string; text: string } {
+export async function buildScenarioFile(
+  purpose: LinkPurpose,
+  title: string | null = null,
+): Promise<{ name: string; text: string }> {
   const state = appStore.getState();
-  const run = toScenarioWithActions(state.scenario, getCurrentBranch(state).timeline);
+  const whole = toScenarioWithActions(state.scenario, getCurrentBranch(state).timeline);
+  // The library's speaker notes are public, and a link to the scene has them too.
+  const run = state.source.kind === 'scene' ? whole : await discloseScenario(whole, purpose);
   const scenario = title === null || title.trim() === '' ? run : { ...run, title: title.trim() };
   const name = titleToFileName(scenario.title ?? '') || 'cluster';
   return { name: `${name}.raftlight.json`, text: formatScenario(scenario) };

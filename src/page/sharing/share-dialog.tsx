@@ -21,7 +21,6 @@ import {
 } from 'react';
 import { MAX_NOTES } from '#scenario/links/link-screen.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
-import { getStops, type Scenario } from '#scenario/types.ts';
 import { Button } from '../controls/button.tsx';
 import { CheckboxField, SelectField } from '../controls/fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '../controls/modal-dialog.tsx';
@@ -97,7 +96,9 @@ function ShareForm({ isDocked }: { readonly isDocked: boolean }) {
   const reportProblem = useCallback((problem: string) => setProblems([problem]), []);
   const [withSpeakerNotes, setWithSpeakerNotes] = useState(false);
   const view = inLanguage ? { language: appStore.getState().language } : {};
-  const { shareUrl, pending } = useShareUrl(view, withSpeakerNotes ? 'speaker' : 'recipient', reportProblem);
+  const purpose = withSpeakerNotes ? 'speaker' : 'recipient';
+  const { shareUrl, pending } = useShareUrl(view, purpose, reportProblem);
+  const isTooLarge = shareUrl?.tooLarge === true;
   const offersSpeakerNotes = useOffersSpeakerNotes();
   const { copied, tooLong } = isPage ? labels.page : labels;
   const takesNotes = useAppState(canWriteDraft);
@@ -111,14 +112,17 @@ function ShareForm({ isDocked }: { readonly isDocked: boolean }) {
       <CopyField
         label={labels.link}
         pendingText={pending && (async () => getBestAddress((await pending).url))}
-        text={shareUrl === null ? labels.making : getBestAddress(shareUrl.url)}
-        isReady={shareUrl !== null}
+        text={shareUrl === null ? labels.making : isTooLarge ? '' : getBestAddress(shareUrl.url)}
+        isReady={shareUrl !== null && !isTooLarge}
         button={noteCount > 1 ? labels.notes.copy(noteCount) : labels.copy}
         copied={hasNotes ? labels.notes.copied : copied}
         onCopy={sendDraft}
         onProblem={reportProblem}
       >
-        {shareUrl?.tooLong === true && <p className="window-note">{hasNotes ? labels.notes.tooLong : tooLong}</p>}
+        {isTooLarge && <p className="window-note">{labels.tooLarge}</p>}
+        {shareUrl?.tooLong === true && !isTooLarge && (
+          <p className="window-note">{hasNotes ? labels.notes.tooLong : tooLong}</p>
+        )}
       </CopyField>
       {isPage ? <PageLinkNote /> : <PlaylistNote />}
       {isLocalUrl(getPageBaseUrl().url) && (
@@ -131,7 +135,9 @@ function ShareForm({ isDocked }: { readonly isDocked: boolean }) {
       )}
       <CheckboxField label={labels.inLanguage} checked={inLanguage} onChange={setInLanguage} />
       <ValidationErrorList problems={problems} />
-      {!isPage && <RunOptions shareUrl={shareUrl} hasScenario={hasScenario} onProblem={reportProblem} />}
+      {!isPage && (
+        <RunOptions shareUrl={shareUrl} purpose={purpose} hasScenario={hasScenario} onProblem={reportProblem} />
+      )}
       {(isPage || hasScenario) && getPageBaseUrl().isPublic && (
         <ShareOption title={embed.qr}>
           <QrSection view={view} onProblem={reportProblem} />
@@ -204,15 +210,15 @@ function PlaylistNote() {
 
 interface RunOptionsProps {
   readonly shareUrl: ShareUrl | null;
+  readonly purpose: LinkPurpose;
   readonly hasScenario: boolean;
   readonly onProblem: ProblemHandler;
 }
 
-function RunOptions({ shareUrl, hasScenario, onProblem }: RunOptionsProps) {
+function RunOptions({ shareUrl, purpose, hasScenario, onProblem }: RunOptionsProps) {
   const labels = useTexts().dialogs.share;
   const hasScript = useAppState(({ scenario }) => scenario.script !== undefined);
   const hasNotes = useSharedNoteCount() > 0;
-  const savesSpeakerNotes = useAppState(({ scenario }) => hasSpeakerNotesInFile(scenario));
   return (
     <>
       <FeatureSlot at="share" />
@@ -221,12 +227,12 @@ function RunOptions({ shareUrl, hasScenario, onProblem }: RunOptionsProps) {
         <SandboxWarning />
         <p className="window-note">{labels.aboutFile}</p>
         {hasNotes && <p className="window-note">{labels.notes.notInFile}</p>}
-        {savesSpeakerNotes && <p className="window-note">{labels.fileHasSpeakerNotes}</p>}
+        {purpose === 'speaker' && <p className="window-note">{labels.fileHasSpeakerNotes}</p>}
         <div className="share-row">
           <Button
             variant="secondary"
             disabled={!hasScenario}
-            onClick={() => downloadScenario(getChosenTitle(appStore.getState()))}
+            onClick={() => void downloadScenario(purpose, getChosenTitle(appStore.getState()))}
           >
             {labels.save}
           </Button>
@@ -237,13 +243,6 @@ function RunOptions({ shareUrl, hasScenario, onProblem }: RunOptionsProps) {
       </ShareOption>
     </>
   );
-}
-
-/** Whether the scenario's file would include speaker notes. A file is a complete copy, unlike a link. */
-function hasSpeakerNotesInFile(scenario: Scenario): boolean {
-  const inScript = scenario.script !== undefined && scriptRuntimePort.peek()?.withoutNoteLines(scenario.script.text);
-  const hasNoteLines = typeof inScript === 'string' && inScript !== scenario.script?.text;
-  return hasNoteLines || getStops(scenario).some(({ notes }) => notes !== undefined);
 }
 
 /** A row that expands to another way of sharing. */
@@ -375,7 +374,7 @@ export function CopyField(props: {
 }
 
 /** Offers the run's script as Markdown, with its verdicts and the link. */
-function ScriptSection({ shareUrl, onProblem }: Omit<RunOptionsProps, 'hasScenario'>) {
+function ScriptSection({ shareUrl, onProblem }: Pick<RunOptionsProps, 'shareUrl' | 'onProblem'>) {
   const texts = useTexts();
   // The block can be pasted as a script, which would run without the edited code.
   const script = useAppState(({ scenario }) => (scenario.code === undefined ? shareUrl?.script : undefined));

@@ -1,6 +1,7 @@
 import { isArranged, type Lecture, needsListLink } from '#scenario/library/playlist.ts';
-import { isLinkTooLong } from '#scenario/links/link.ts';
+import { isLinkTooLarge, isLinkTooLong } from '#scenario/links/link.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
+import { deflateCompression } from '#scheduler/compression.ts';
 import { getActivePlaylist, getPlaylistLinkView } from '../scene/playlist.ts';
 import { isShownToOthers } from '../store/current-run.ts';
 import type { Disclosed } from '../store/link-types.ts';
@@ -46,7 +47,10 @@ export async function buildLectureHash(
 
 export interface ShareUrl {
   readonly url: string;
+  /** Some programs would cut the link. */
   readonly tooLong: boolean;
+  /** Nobody could open the link. */
+  readonly tooLarge?: boolean;
   /** The text of the run's script, as far as the link has it. */
   readonly script?: string | undefined;
 }
@@ -72,7 +76,8 @@ export async function buildShareUrl(
     sharesPlaylist(state, view) ? { ...view, ...getPlaylistLinkView(state) } : view,
     content,
   );
-  return { ...toShareUrl(hash), script: content.state.scenario.script?.text };
+  const tooLarge = await isLinkTooLarge(hash, deflateCompression);
+  return { ...toShareUrl(hash), tooLarge, script: content.state.scenario.script?.text };
 }
 
 /**

@@ -71,6 +71,8 @@ const MAX_LINK_LENGTH = 2_000;
 const MAX_DECODED_LENGTH = 1_000_000;
 /** The maximum inflated size of a payload in bytes, as a guard against decompression bombs. */
 const MAX_INFLATED_BYTES = 1_048_576;
+/** One deflated byte stands for at most this many. */
+const MAX_DEFLATE_RATIO = 1032;
 
 export interface RunLink {
   readonly kind: 'run';
@@ -112,6 +114,22 @@ export function getMismatchCause(link: PageLink): MismatchCause {
 
 export function isLinkTooLong(address: string): boolean {
   return address.length > MAX_LINK_LENGTH;
+}
+
+/** Captures the payload of a generated link, or of one of its parts. */
+const PAYLOAD = /\/v\d+\.([\w-]+)|=([\w-]+)[0-9a-f]{8}(?=&|$)/g;
+
+/** Whether a generated link is beyond the limits of the parser, so that nobody could open it. */
+export async function isLinkTooLarge(hash: string, compression: Compression): Promise<boolean> {
+  if (hash.length > MAX_DECODED_LENGTH) return true;
+
+  for (const [, run, part] of hash.matchAll(PAYLOAD)) {
+    const packed = run ?? part ?? '';
+    const bytes = packed.length * MAX_DEFLATE_RATIO > MAX_INFLATED_BYTES ? fromBase64url(packed) : null;
+    const inflated = bytes?.ok === true ? await compression.inflate(bytes.value, MAX_INFLATED_BYTES) : null;
+    if (inflated?.ok === false && inflated.error === 'tooLarge') return true;
+  }
+  return false;
 }
 
 /** Returns the URL hash of a link to the start of a scenario. */

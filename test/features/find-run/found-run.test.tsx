@@ -56,7 +56,7 @@ it('narrates the run when its file is opened, including what the next event viol
   openRun(cluster);
   await show(createSearchTask(appStore.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
   const { step } = appStore.getState().cursor;
-  const file = parseScenario(buildScenarioFile().text);
+  const file = parseScenario((await buildScenarioFile('speaker')).text);
   await startTestPage();
   if (file.ok) appStore.getState().openScenario(file.value, { kind: 'link' });
   appStore.getState().seekStep(step);

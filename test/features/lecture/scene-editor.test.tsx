@@ -117,7 +117,7 @@ it('creates a scene from the run, with stops at the cursor and a question that t
   );
   await click(lectureTexts.author.check);
   expect(app().notice?.text).toBe(lectureTexts.author.fine);
-  const saved = parseScenario(buildScenarioFile().text);
+  const saved = parseScenario((await buildScenarioFile('speaker')).text);
   expect(saved.ok && saved.value.beats?.[0]).toMatchObject({
     text: { en: 'Somebody leads.' },
     question: { en: 'Who leads?' },
@@ -200,11 +200,11 @@ it('lets readers discover which rule is broken', async () => {
   renderEditor();
   const secret = screen.getByRole('checkbox', { name: lectureTexts.author.secret, hidden: true });
   await userEvent.click(secret);
-  expect(parseScenario(buildScenarioFile().text)).toMatchObject({
+  expect(parseScenario((await buildScenarioFile('speaker')).text)).toMatchObject({
     value: { secret: true, broken: ['voteTwice'] },
   });
   await userEvent.click(secret);
-  expect(buildScenarioFile().text).not.toContain('secret');
+  expect((await buildScenarioFile('speaker')).text).not.toContain('secret');
 });
 
 it('moves a stop past another one, and plays the scene from its start', async () => {

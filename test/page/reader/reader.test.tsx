@@ -245,14 +245,16 @@ it('keeps Share open on a laptop while the user moves in time, and copies all it
   expect(app().notes.map(({ text }) => text)).toEqual(NOTES.map(({ text }) => text));
 });
 
-it('gives a file the title, and says that the file has a script’s speaker notes', async () => {
+it('gives a file the title, and says so once the file has a script’s speaker notes', async () => {
   await receive(`#/run?script=${encodeURIComponent('S1 wins\nnote: Whisper')}`, 'laptop');
   act(openShare);
   act(() => writeTitle('Who wins'));
   await settle();
+  expect(screen.queryByText(share.fileHasSpeakerNotes)).toBeNull();
+  fireEvent.click(screen.getByLabelText(share.withSpeakerNotes));
   expect(screen.getByText(share.fileHasSpeakerNotes)).toBeInTheDocument();
 
-  const { name, text } = buildScenarioFile(app().titleDraft);
+  const { name, text } = await buildScenarioFile('speaker', app().titleDraft);
   expect([name, JSON.parse(text)]).toMatchObject(['who-wins.raftlight.json', { title: 'Who wins' }]);
   expect(text).toContain('Whisper');
 });

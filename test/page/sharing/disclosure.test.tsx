@@ -2,13 +2,12 @@ import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import * as fc from 'fast-check';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { runCode } from '#features/debugger/code/editing/run-code.ts';
 import { getRaftText } from '#features/debugger/model/text-edits.ts';
 import { openLecture } from '#page/scene/playlist.ts';
 import { openTool } from '#page/scene/tools.ts';
 import { discloseScenario } from '#page/sharing/disclosure.ts';
-import { buildScenarioFile } from '#page/sharing/save-file.ts';
 import { buildLectureHash, buildShareUrl } from '#page/sharing/share.ts';
 import ShareDialog from '#page/sharing/share-dialog.tsx';
 import { withSentDraft, writeNote } from '#page/sharing/share-draft.ts';
@@ -48,15 +47,27 @@ function unpack(text: string): string {
   return [text, text.replace(/(%[0-9A-F]{2})+/g, decodeURIComponent), ...inflated].join('\n');
 }
 
-async function readShareDialog(read: () => string, tick?: string): Promise<string> {
+async function readShareDialog(read: () => Promise<string> | string, tick?: string): Promise<string> {
   render(<ShareDialog />);
   await settle();
   if (tick !== undefined) fireEvent.click(screen.getByLabelText(tick));
   await settle();
 
-  const text = read();
+  const text = await read();
   cleanup();
   return text;
+}
+
+function readSavedFile(tick?: string): Promise<string> {
+  const createUrl = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:file');
+  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
+  const save = async (): Promise<string> => {
+    fireEvent.click(screen.getByText(share.save));
+    await settle();
+    const file = createUrl.mock.lastCall?.[0] as Blob;
+    return finish(file.text());
+  };
+  return readShareDialog(save, tick);
 }
 
 const toPlaylist = () => [{ id: 'own-1', variant: null, own: { minutes: 3, scenario: app().scenario } }];
@@ -69,7 +80,8 @@ interface WayOut {
 
 /** The dialog's own link has the draft, because copying that link sends it. */
 const WAYS_OUT: Record<string, WayOut> = {
-  file: { carries: ['speakerNote', 'comment'], read: () => buildScenarioFile().text },
+  file: { carries: ['comment'], read: () => readSavedFile() },
+  fileWithTick: { carries: ['speakerNote', 'comment'], read: () => readSavedFile(share.withSpeakerNotes) },
   addressBar: { carries: ['comment'], read: () => location.hash },
   share: { carries: ['comment', 'draft', 'earlierDraft'], read: () => readShareDialog(() => readField(share.link)) },
   shareWithTick: {

@@ -167,7 +167,7 @@ it('makes sending and removing one undo step each, and keeps the notes with thei
 
   await openShareDialog();
   expect(screen.getByText(labels.notInFile)).toBeInTheDocument();
-  expect(buildScenarioFile().text).not.toContain('First');
+  expect((await buildScenarioFile('speaker')).text).not.toContain('First');
   fireEvent.click(screen.getByRole('button', { name: labels.removeNote(1) }));
   cleanup();
   expect(listTexts()).toEqual(['Second, edited']);

@@ -36,7 +36,7 @@ it('opens a saved script with its text in the editor, at its last line', async (
   const script = 'S1 wins\nS1 commits x=1\nS1 crashes';
   await openScenarioFile(new File([script], 'crash.raft'));
   const { cursor } = app();
-  const { name, text } = buildScenarioFile();
+  const { name, text } = await buildScenarioFile('speaker');
   openDefaultRun();
 
   expect(await openScenarioFile(new File([text], name))).toEqual({ kind: 'fine' });

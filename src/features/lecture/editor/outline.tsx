@@ -229,7 +229,7 @@ function SceneActions({ entry }: Pick<Props, 'entry'>) {
         <CheckboxField label={author.secret} checked={isSecret} onChange={(next) => changeScene({ secret: next })} />
       )}
       <Button onClick={inScene(checkAndPlay)}>{author.check}</Button>
-      <Button onClick={inScene(() => downloadScenario())}>{author.save}</Button>
+      <Button onClick={inScene(() => void downloadScenario('speaker'))}>{author.save}</Button>
     </>
   );
 }

@@ -32,7 +32,7 @@ it('keeps the code in the link of a script that would otherwise shrink to its te
 
 it('keeps the code in a saved file, and opens a bare script under Raft', async () => {
   openScript('S1 wins');
-  const { name, text } = buildScenarioFile();
+  const { name, text } = await buildScenarioFile('speaker');
 
   await openScenarioFile(new File(['S1 wins'], 'plain.raft'));
   expect(app().scenario.code).toBeUndefined();

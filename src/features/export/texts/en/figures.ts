@@ -58,7 +58,8 @@ export const figures = {
     print: 'Print: handout, answer key',
     files: 'Embed or file: lecture, web page, GIFT, CSV',
     saveLecture: 'Save the lecture as a file',
-    aboutFile: 'The lecture’s file is a complete copy, with your speaker notes.',
+    aboutFile:
+      'The lecture’s file holds the same as the link. For your own complete copy, save a backup under “Teach”.',
     untitled: 'A Raft exercise',
     link: 'Link for your students',
     noSecret:

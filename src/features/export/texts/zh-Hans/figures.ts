@@ -54,7 +54,7 @@ export const figures: typeof english = {
     print: '打印：讲义、答案',
     files: '嵌入或文件：讲座、网页、GIFT、CSV',
     saveLecture: '把讲座存为文件',
-    aboutFile: '讲座文件是完整的副本，包含您的讲者备注。',
+    aboutFile: '讲座文件的内容与链接相同。如需自己的完整副本，请在“教学”中保存备份。',
     untitled: 'Raft 练习',
     link: '给学生的链接',
     noSecret: '嵌入代码和网页不含您的备注和注释。答案是在浏览器中算出的，所以并不保密。',
