@@ -1,3 +1,4 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { SWITCHES } from '#raft/switches.ts';
 import { formatScenarioProblem, type ScenarioProblem } from '#scenario/problem.ts';
 import { type Scenario, serverCount } from '#scenario/types.ts';
@@ -35,8 +36,10 @@ export function applySettings(
 
   const scenario = toScenarioWithActions(state.scenario, currentTimeline(state));
   const changed = change(scenario);
+  // Whoever breaks a rule asks what would happen without it.
+  const isSetup = isDeepEqual(changed.broken, scenario.broken);
   const finish = (needsWhatIf: boolean): void => {
-    const problems = needsWhatIf ? openVariant(change, name) : [];
+    const problems = needsWhatIf ? openVariant(change, name, { isSetup }) : [];
     onDone(describeProblems(problems, scenario, changed));
   };
   if (!doSettingsWriteLines(state)) return finish(true);

@@ -115,7 +115,7 @@ function listRunsForNote(runs: NotedRuns, note: LinkNote): readonly Branch[] {
   if (isOwn) return [...new Set([...listLineage(runs), ...branches.toReversed()])];
 
   const isFromEarlierLink = index < (sharedMoment?.firstNote ?? 0);
-  const received = isFromEarlierLink ? [] : branches.filter(({ isReceived }) => isReceived);
+  const received = isFromEarlierLink ? [] : branches.filter(({ isReceived }) => isReceived).toReversed();
   return [...new Set([...received, ...branches])];
 }
 
@@ -128,4 +128,15 @@ export function* locateNote(runs: NotedRuns, note: LinkNote): Job<Branch | null,
 /** Whether a note's moment is known to be in none of the runs. */
 export function isMomentMissing({ branches }: Pick<RunDocument, 'branches'>, note: NoteMoment): boolean {
   return branches.every(({ timeline }) => peekMoment(timeline, note) === false);
+}
+
+const cacheNoteRun = createWeakCache<NoteMoment, Timeline | undefined>();
+
+/** Returns a run that has reached a note's moment. Unlike `locateNote` it simulates nothing ahead, so a selector may ask. */
+export function findReachedRun({ branches }: Pick<RunDocument, 'branches'>, note: NoteMoment): Timeline | undefined {
+  const { step } = note.cursor;
+  const runs = branches.map(({ timeline }) => timeline).filter(({ steps }) => step <= steps);
+  return cacheNoteRun(note, [runs.length, ...runs], () =>
+    runs.find((run) => hashWorld(run.worldAt(step)).startsWith(note.fingerprint)),
+  );
 }

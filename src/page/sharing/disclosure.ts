@@ -13,7 +13,7 @@ import { getPaneChoice } from '../layout/layout.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { getActiveLecture } from '../scene/playlist.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';
-import { hasStops, isShownToOthers } from '../store/current-run.ts';
+import { hasStops, isShownToOthers, listLinkedBranches } from '../store/current-run.ts';
 import { listFields, pickFields } from '../store/fields.ts';
 import { type Disclosed, type DisclosedField, WITHHELD_FIELDS } from '../store/link-types.ts';
 import { selectQueries } from '../store/place.ts';
@@ -72,7 +72,7 @@ export async function disclose(state: AppState, purpose: LinkPurpose): Promise<D
     ...pickFields(state, DISCLOSED_FIELDS),
     ...getSharedPanes(state, presentsCode),
     scenario: await discloseScenario(state.scenario, purpose),
-    branches: await Promise.all(state.branches.map((branch) => discloseBranch(branch, purpose))),
+    branches: await Promise.all(state.branches.map((branch) => discloseBranch(state, branch, purpose))),
     linkOptions: await discloseView(state, purpose),
     notes: hasNotes ? state.notes : [],
     sharedMoment: permits(purpose, 'title') ? state.sharedMoment : null,
@@ -108,12 +108,35 @@ export async function hasSpeakerNotes(state: AppState): Promise<boolean> {
   return !isDeepEqual(listPrivateParts((await disclose(state, 'recipient')).state), listPrivateParts(state));
 }
 
-async function discloseBranch({ stops, setup, ...branch }: Branch, purpose: LinkPurpose): Promise<Branch> {
-  return {
-    ...branch,
-    ...(stops && { stops: discloseStops(stops, purpose) }),
-    ...(setup && { setup: { ...setup, scenario: await discloseScenario(setup.scenario, purpose) } }),
-  };
+async function discloseBranch(state: AppState, branch: Branch, purpose: LinkPurpose): Promise<Branch> {
+  const { id, stops, setup } = branch;
+  const copy = { ...branch, ...(stops && { stops: discloseStops(stops, purpose) }) };
+  if (setup === undefined) return copy;
+
+  const isShown = id === state.branchId || id === state.besideId;
+  const isPublic = setup.source.kind === 'scene' || listLinkedBranches(state).includes(branch);
+  const scenario = isShown || isPublic ? setup.scenario : await withoutDeletedComments(setup.scenario, state.scenario);
+  return { ...copy, setup: { ...setup, scenario: await discloseScenario(scenario, purpose) } };
+}
+
+/**
+ * Returns a run that is not on the screen with only those comments that the shown one has too. An earlier text of the
+ * user's own may have some that they have deleted since.
+ */
+async function withoutDeletedComments(scenario: Scenario, shown: Scenario): Promise<Scenario> {
+  const { script, code } = scenario;
+  const copy = code === undefined ? scenario : { ...scenario, code: withoutCodeComments(code, shown.code) };
+  if (script === undefined || script.text === shown.script?.text) return copy;
+
+  const { keepPublicLines } = await loadWithRetry('rest', scriptRuntimePort.load);
+  const publicLines = keepPublicLines(script.text, 0).split('\n');
+  const shownLines = new Set(shown.script?.text.split('\n'));
+  const lines = script.text
+    .split('\n')
+    .map((line, index) => (shownLines.has(line) ? line : (publicLines[index] ?? '')));
+  // A script's title is its first comment.
+  const title = shown.title === undefined ? {} : { title: shown.title };
+  return { ...omit(copy, 'title'), ...title, script: { ...script, text: lines.join('\n') } };
 }
 
 /**
@@ -170,6 +193,9 @@ const DOCSTRING = /^[ \t]*(?<quotes>"{3}|'{3}|"|')[\s\S]*?\k<quotes>/;
 const STRING = /"[^"\n]*"|'[^'\n]*'/;
 const COMMENT_OR_STRING = new RegExp(String.raw`(${DOCSTRING.source}|[ \t]*#.*)|${STRING.source}`, 'gm');
 
-function withoutCodeComments(code: string): string {
-  return code.replace(COMMENT_OR_STRING, (found, comment?: string) => comment?.replace(/.+/g, '') ?? found);
+/** Removes the comments and docstrings of a program, except those that `kept` has too. */
+function withoutCodeComments(code: string, kept = ''): string {
+  return code.replace(COMMENT_OR_STRING, (found, comment?: string) =>
+    comment === undefined || kept.includes(comment) ? found : comment.replace(/.+/g, ''),
+  );
 }

@@ -1,25 +1,30 @@
 import type { AsyncJob, Job } from '#base/job.ts';
 import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '#scenario/checks/check-code.ts';
-import { applyScenarioPatch, createScenarioPatch, type LinkScreen } from '#scenario/links/link-screen.ts';
+import {
+  applyScenarioPatch,
+  createScenarioPatch,
+  type LinkScreen,
+  MAX_BRANCH_NAME_LENGTH,
+} from '#scenario/links/link-screen.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { findMatchingStep } from '#timeline/editing/comparison.ts';
 import { shareActions } from '#timeline/editing/lapsed-actions.ts';
 import { findScriptEnd } from '#timeline/source-map.ts';
 import { Timeline } from '#timeline/timeline.ts';
-import { getBranchScenario, withBranchName, withVariantBranch } from '../store/branches/branching.ts';
+import { withBranchName, withVariantBranch } from '../store/branches/branching.ts';
 import { toScenarioWithActions } from '../store/branches/scenario-actions.ts';
 import { getCurrentBranch } from '../store/current-run.ts';
 import type { Disclosed } from '../store/link-types.ts';
 import { MAX_SYNC_SEEK_STEPS } from '../store/playback/look-ahead.ts';
 import { clampCursorToRun } from '../store/playback/playhead.ts';
 import type { Branch, Place, RunCursor } from '../store/types.ts';
+import { getBranchRun } from './link-original.ts';
 import type { ReadContext } from './link-parts.ts';
 
 /** Converts between the second run of a comparison and its part of a link. Only such links load this. */
 
 type Beside = NonNullable<LinkScreen['beside']>;
-const MAX_NAME_LENGTH = 200;
 
 /** Returns the cursor of either compared branch at the current branch's moment. */
 export function getCursorIn(state: Disclosed['state'], { id, timeline }: Branch, cursor: RunCursor): RunCursor {
@@ -33,11 +38,10 @@ export function getCursorIn(state: Disclosed['state'], { id, timeline }: Branch,
 
 /** Describes the second run of a comparison by its differences from the first. */
 export function* describeBeside(state: Disclosed['state'], [first, second]: readonly [Branch, Branch]): Job<Beside> {
-  const scenarioOf = (branch: Branch) => toScenarioWithActions(getBranchScenario(state, branch), branch.timeline);
   const { step } = getCursorIn(state, second, state.cursor);
   return {
-    patch: createScenarioPatch(scenarioOf(first), scenarioOf(second)),
-    names: [first.name.slice(0, MAX_NAME_LENGTH), second.name.slice(0, MAX_NAME_LENGTH)],
+    patch: createScenarioPatch(getBranchRun(state, first), getBranchRun(state, second)),
+    names: [first.name.slice(0, MAX_BRANCH_NAME_LENGTH), second.name.slice(0, MAX_BRANCH_NAME_LENGTH)],
     step,
     fingerprint: yield* stateHashIncrementally(second.timeline.worldAt(step)),
     isCurrent: second.id === state.branchId,

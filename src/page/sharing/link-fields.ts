@@ -68,6 +68,23 @@ const readBeside: FieldReader = async (place, { screen }, context) => {
   return runJob((await loadComparisonLinks()).withBeside(place, screen.beside, context));
 };
 
+export function loadNoteRunLinks() {
+  return loadWithRetry('rest', () => import('./link-note-runs.ts'));
+}
+
+const writeNotesWithRuns: FieldWriter = async (content, view) => {
+  const { notes, branches } = content.state;
+  if (notes.length === 0 || branches.length === 1) return writeNotes(content, view);
+
+  const runs = await runJob((await loadNoteRunLinks()).describeRuns(content, view));
+  return { ...(await writeNotes(content, view)), runs };
+};
+
+const readNotesWithRuns: FieldReader = async (place, parts, context) => {
+  const noted = await readNotes(place, parts, context);
+  return parts.runs === undefined ? noted : runJob((await loadNoteRunLinks()).withRuns(noted, parts.runs, context));
+};
+
 const IN_RUN = { write: 'run', read: 'run' } as const;
 const DEBUG = { write: writeDebug, read: readDebug };
 const PANES = { write: writePanes, read: readPanes };
@@ -96,7 +113,7 @@ export const LINK_FIELDS = {
   columns: { write: writeColumns, read: readColumns },
   scriptDraft: SCRIPT_LINE,
   chosenLine: SCRIPT_LINE,
-  notes: { write: writeNotes, read: readNotes },
+  notes: { write: writeNotesWithRuns, read: readNotesWithRuns },
   sharedMoment: { write: writeTitle, read: readTitle },
   openNote: { write: writeOpeningNote, read: readOpeningNote },
 

@@ -3,7 +3,8 @@ import { stateHashIncrementally } from '#engine/cluster/encode.ts';
 import { prepareScenario } from '#scenario/checks/check-code.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import type { RunLink } from '#scenario/links/link.ts';
-import { applyScenarioPatch, createScenarioPatch, type LinkOriginal } from '#scenario/links/link-screen.ts';
+import { applyScenarioPatch, createScenarioPatch, type LinkOtherRun } from '#scenario/links/link-screen.ts';
+import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
 import { runJob } from '#scheduler/run-job.ts';
@@ -20,6 +21,8 @@ import {
   getCurrentBranch,
   getCurrentRun,
   listLineage,
+  listLinkedBranches,
+  type RunState,
 } from '../store/current-run.ts';
 import type { Disclosed } from '../store/link-types.ts';
 import { clampCursorToRun, STEPS_PER_BUDGET_CHECK } from '../store/playback/playhead.ts';
@@ -34,57 +37,71 @@ import type { FieldWriter } from './link-parts.ts';
  * and the link's run as a what-if of it.
  */
 
-/** Returns the received run if the current one answers it, however many what-ifs lie between the two. */
+/** Returns the received run that the current one answers, however many what-ifs of the user's lie between the two. */
 function findAnsweredBranch(state: Disclosed['state']): Branch | null {
-  const received = findReceivedBranch(state);
+  const linked = listLinkedBranches(state);
   const { base } = getCurrentRun(state);
-  return received?.id === state.branchId || base === 'task' || base === 'recording' ? null : received;
+  if (linked.includes(getCurrentBranch(state)) || base === 'task' || base === 'recording') return null;
+  return listLineage(state).find((branch) => linked.includes(branch)) ?? findReceivedBranch(state);
+}
+
+/** Returns the run that the user's what-if has left. Setting up a cluster of one's own is no what-if. */
+function findLeftBranch(state: Disclosed['state']): Branch | null {
+  const { base, original } = getCurrentRun(state);
+  return base === 'free' && getCurrentBranch(state).isSetup === true ? null : original;
+}
+
+/** Returns the run that a link carries as `original`. Null unless it is of a reply, or of a what-if with a way back. */
+export function findLinkedOriginal({ state, hasOriginal }: Disclosed, { rule }: LinkViewOptions): Branch | null {
+  // A comparison has both runs already, and the rule editor opens runs of its own.
+  if (!hasOriginal || getBesideBranch(state) !== null || rule !== undefined) return null;
+  if (listLineage(state).some(({ isDetour }) => isDetour)) return null;
+  return findAnsweredBranch(state) ?? findReceivedOriginal(state) ?? findLeftBranch(state);
 }
 
 /** Returns the last step that two branches share: the earliest fork on the way from one to the other. */
-function findSharedStep(state: Disclosed['state'], other: Branch): number {
-  const [own, others] = [listLineage(state), listLineage({ ...state, branchId: other.id })];
-  const way = [...own, ...others].filter((branch) => own.includes(branch) !== others.includes(branch));
+export function findSharedStep(state: Disclosed['state'], one: Branch, other: Branch): number {
+  const ones = listLineage({ ...state, branchId: one.id });
+  const others = listLineage({ ...state, branchId: other.id });
+  const way = [...ones, ...others].filter((branch) => ones.includes(branch) !== others.includes(branch));
   return Math.min(...way.map(({ forkStep }) => forkStep));
 }
 
-export const writeOriginal: FieldWriter = async ({ state, hasOriginal }, { rule }) => {
-  // A comparison has both runs already, and the rule editor opens runs of its own.
-  if (!hasOriginal || getBesideBranch(state) !== null || rule !== undefined) return {};
-  return { original: (await runJob(describeOriginal(state))) ?? undefined };
+export const writeOriginal: FieldWriter = async (content, view) => {
+  const original = findLinkedOriginal(content, view);
+  if (original === null) return {};
+
+  const { state } = content;
+  const whatIf = getCurrentBranch(state);
+  const { writtenAs } = original;
+  return {
+    original: {
+      ...(await runJob(describeOtherRun(state, whatIf, original))),
+      forkStep: findSharedStep(state, whatIf, original),
+      ...(writtenAs !== undefined && state.scenario.script !== undefined && { writtenAs }),
+    },
+  };
 };
 
-/** Returns null if the current run is neither a reply nor a what-if with a way back. */
-function* describeOriginal(state: Disclosed['state']): Job<LinkOriginal | null> {
-  const original = findAnsweredBranch(state) ?? findReceivedOriginal(state) ?? getCurrentRun(state).original;
-  const run = original && describeRun(state, original);
-  if (original === null || run === null) return null;
-
-  const forkStep = findSharedStep(state, original);
-  const { step, atUs, tie } = original.cursor;
+/** Describes a further run of a link whose own run is `own`. */
+export function* describeOtherRun(state: Disclosed['state'], own: Branch, other: Branch): Job<LinkOtherRun> {
+  const { step, atUs, tie } = other.id === state.branchId ? state.cursor : other.cursor;
   const cursor = { step, atUs, ...(tie !== undefined && { tie }) };
-  const described = { run, forkStep, cursor, fingerprint: yield* computeFingerprint(original.timeline, cursor) };
+  const { source } = other.setup ?? state;
+  const isScene =
+    source.kind === 'scene' &&
+    other.parent === null &&
+    hasOnlyOwnActions(getBranchScenario(state, other), other.timeline);
 
-  const { writtenAs } = original;
-  return writtenAs === undefined || state.scenario.script === undefined ? described : { ...described, writtenAs };
+  const run = isScene
+    ? { scene: source.id, variant: source.variant }
+    : createScenarioPatch(getBranchRun(state, own), getBranchRun(state, other));
+  return { run, cursor, fingerprint: yield* computeFingerprint(other.timeline, cursor) };
 }
 
-function describeRun(state: Disclosed['state'], original: Branch): LinkOriginal['run'] | null {
-  const scenario = getBranchScenario(state, original);
-  const { source } = original.setup ?? state;
-
-  if (listLineage(state).some(({ isDetour }) => isDetour)) return null;
-  if (source.kind === 'scene' && hasOnlyOwnActions(scenario, original.timeline))
-    return { scene: source.id, variant: source.variant };
-
-  // An earlier text of the user's own may have comments that they have deleted since.
-  const isOtherText = scenario.script?.text !== state.scenario.script?.text;
-  if (isOtherText && findReceivedBranch(state) === null) return null;
-
-  return createScenarioPatch(
-    toScenarioWithActions(state.scenario, getCurrentBranch(state).timeline),
-    toScenarioWithActions(scenario, original.timeline),
-  );
+/** Returns a branch's scenario with its actions. */
+export function getBranchRun(state: RunState, branch: Branch): Scenario {
+  return toScenarioWithActions(getBranchScenario(state, branch), branch.timeline);
 }
 
 /** Simulates up to the cursor's step or time, whichever comes first, and yields its progress from 0 to 1. */
@@ -94,40 +111,39 @@ function* computeFingerprint(timeline: Timeline, { step, atUs }: RunCursor): Job
   return yield* withProgress(stateHashIncrementally(timeline.worldAt(Math.min(step, timeline.steps))), () => undefined);
 }
 
-export interface OriginalRun {
+export interface OtherRun {
   readonly scenario: Scenario;
   readonly source: ScenarioOrigin;
   readonly timeline: Timeline;
   readonly cursor: RunCursor;
+}
+
+export interface OriginalRun extends OtherRun {
   readonly forkStep: number;
   readonly writtenAs: string | undefined;
 }
 
-/** Restores the run that the sender had, unless this version cannot read it or runs it differently. */
-export async function* loadOriginal(
-  whatIf: Scenario,
-  original: LinkOriginal,
-): AsyncJob<OriginalRun | 'damaged' | 'differs', number | undefined> {
-  const { run, forkStep, cursor, fingerprint, writtenAs } = original;
+/**
+ * Restores the run that the sender had, unless this version cannot read it or runs it differently. It shares those of
+ * its actions that are among `known`.
+ */
+export async function* loadOtherRun(
+  own: Scenario,
+  { run, cursor, fingerprint }: LinkOtherRun,
+  known: Timeline['spec']['actions'] = [],
+): AsyncJob<OtherRun | 'damaged' | 'differs', number | undefined> {
   const isScene = 'scene' in run;
   const parsed = await (isScene
     ? loadSceneScenario(run.scene, run.variant)
-    : prepareScenario(applyScenarioPatch(whatIf, run)));
+    : prepareScenario(applyScenarioPatch(own, run)));
   if (!parsed.ok) return 'damaged';
 
   const scenario = parsed.value;
-  const timeline = Timeline.of(scenarioToSpec(scenario));
+  const timeline = Timeline.of(shareActions(scenarioToSpec(scenario), known));
   if ((yield* computeFingerprint(timeline, cursor)) !== fingerprint) return 'differs';
 
   const source: ScenarioOrigin = isScene ? { kind: 'scene', id: run.scene, variant: run.variant } : { kind: 'link' };
-  return {
-    scenario,
-    source,
-    timeline,
-    forkStep,
-    writtenAs,
-    cursor: { ...cursor, ...clampCursorToRun(timeline, cursor) },
-  };
+  return { scenario, source, timeline, cursor: { ...cursor, ...clampCursorToRun(timeline, cursor) } };
 }
 
 /** Adds the link's own run to the fresh place of its original, and switches to it. */

@@ -1,5 +1,12 @@
 import type { MismatchCause } from '#scenario/links/link.ts';
-import type { LinkDebug, LinkMomentDetails, LinkNote, LinkOriginal, LinkScreen } from '#scenario/links/link-screen.ts';
+import type {
+  LinkDebug,
+  LinkMomentDetails,
+  LinkNote,
+  LinkOriginal,
+  LinkRuns,
+  LinkScreen,
+} from '#scenario/links/link-screen.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import type { Disclosed, LinkContext } from '../store/link-types.ts';
 import type { Place } from '../store/types.ts';
@@ -9,6 +16,7 @@ import type { LinkFlaw } from './link-result.ts';
 export interface LinkParts {
   readonly details?: LinkMomentDetails | undefined;
   readonly notes?: readonly LinkNote[] | undefined;
+  readonly runs?: LinkRuns | undefined;
   readonly debug?: LinkDebug | undefined;
   readonly original?: LinkOriginal | undefined;
   readonly screen?: LinkScreen | undefined;

@@ -18,6 +18,8 @@ export type LinkFlaw =
   /** This version of the engine computes a different state at this step than the version that created the link. */
   | { readonly kind: 'differs'; readonly step: number; readonly cause: MismatchCause }
   | { readonly kind: 'badNotes' }
+  /** A run that one of the notes is on cannot be restored. */
+  | { readonly kind: 'badRuns' }
   /** The part of the link about the screen is damaged. */
   | { readonly kind: 'badScreen' }
   /** These breakpoints and watches cannot be parsed. */
@@ -40,6 +42,7 @@ export const SUPERSEDED = { kind: 'superseded' } as const;
 const FLAW_KINDS: readonly OpenLinkResult['kind'][] = [
   'differs',
   'badNotes',
+  'badRuns',
   'badScreen',
   'badQueries',
   'badOriginal',
@@ -63,7 +66,7 @@ export function isRunOpen({ kind }: OpenLinkResult): boolean {
 export function mayNeedNewerVersion(outcome: OpenLinkResult): boolean {
   if (outcome.kind === 'written') return outcome.slips.length > 0;
   if (outcome.kind === 'badLink') return ['foreign', 'newer', 'noScene'].includes(outcome.problem.kind);
-  return ['problem', 'badScreen', 'badNotes', 'badOriginal', 'badQueries'].includes(outcome.kind);
+  return ['problem', 'badScreen', 'badNotes', 'badRuns', 'badOriginal', 'badQueries'].includes(outcome.kind);
 }
 
 /** Returns the notice to show for a link. Empty if it opened correctly. */
@@ -85,6 +88,7 @@ function describeLinkProblem(outcome: OpenLinkResult, texts: Texts): string | nu
         : texts.links.problems[outcome.problem.kind];
     case 'badScreen':
     case 'badNotes':
+    case 'badRuns':
     case 'badOriginal':
     case 'originalCorrected':
       return texts.links[outcome.kind];

@@ -19,7 +19,7 @@ import { getRunStops } from '../store/scene/scene-stops.ts';
 import { getStopSelection, toItemOrigin } from '../store/scene/stop-selection.ts';
 import type { Place, ScenarioOrigin } from '../store/types.ts';
 import { findInvalidQuestion } from './invalid-question.ts';
-import { branchFromOriginal, loadOriginal, type OriginalRun } from './link-original.ts';
+import { branchFromOriginal, loadOtherRun, type OriginalRun } from './link-original.ts';
 import type { ReadContext } from './link-parts.ts';
 import type { LinkGoal } from './link-position.ts';
 import { revealsSecretRule } from './secret-rules.ts';
@@ -118,8 +118,12 @@ async function* readOriginal(
   const { scenario, original } = link;
   if (original === undefined) return null;
 
-  const loaded = original === 'damaged' ? original : yield* loadOriginal(scenario, original);
-  if (typeof loaded === 'string' || (yield* findInvalidQuestion(loaded.scenario, page.language)) !== null) {
+  const loaded = original === 'damaged' ? original : yield* loadOtherRun(scenario, original);
+  if (
+    original === 'damaged' ||
+    typeof loaded === 'string' ||
+    (yield* findInvalidQuestion(loaded.scenario, page.language)) !== null
+  ) {
     report({ kind: loaded === 'differs' && cause === 'correction' ? 'originalCorrected' : 'badOriginal' });
     return null;
   }
@@ -127,7 +131,8 @@ async function* readOriginal(
 
   // Both versions of an edited script are shown as the sender saw them.
   const isOtherText = loaded.scenario.script?.text !== scenario.script?.text;
-  return isOtherText && loaded.source.kind === 'link' ? { ...loaded, source: getOrigin(link) } : loaded;
+  const source = isOtherText && loaded.source.kind === 'link' ? getOrigin(link) : loaded.source;
+  return { ...loaded, source, forkStep: original.forkStep, writtenAs: original.writtenAs };
 }
 
 async function readHandwrittenLink(

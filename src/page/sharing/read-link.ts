@@ -128,12 +128,19 @@ function createContext(link: PageLink, page: AppState) {
 }
 
 /** Reports the parts that are damaged, and leaves them out. */
-function getIntactParts({ details, notes, debug, screen }: PageLink, { report }: ReadContext): LinkParts {
+function getIntactParts({ details, notes, runs, debug, screen }: PageLink, { report }: ReadContext): LinkParts {
   if (notes === 'damaged') report({ kind: 'badNotes' });
+  if (runs === 'damaged') report({ kind: 'badRuns' });
   if ([details, debug, screen].includes('damaged')) report({ kind: 'badScreen' });
 
   const ifIntact = <Part>(part: Part | 'damaged'): Part | undefined => (part === 'damaged' ? undefined : part);
-  return { details: ifIntact(details), notes: ifIntact(notes), debug: ifIntact(debug), screen: ifIntact(screen) };
+  return {
+    details: ifIntact(details),
+    notes: ifIntact(notes),
+    runs: ifIntact(runs),
+    debug: ifIntact(debug),
+    screen: ifIntact(screen),
+  };
 }
 
 async function offerToFeatures(start: Place, context: ReadContext): Promise<Place> {

@@ -35,6 +35,7 @@ import { closeDialog, openDialog } from '../store/view/open-dialog.ts';
 import { restoreFocusTo } from '../store/view/open-menu.ts';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../store/view/page-url.ts';
 import { dockShare } from '../store/view/view-actions.ts';
+import type { StrandedNote } from './link-note-runs.ts';
 import { NoteEditor } from './note-editor.tsx';
 import { OpenFileButton } from './open-file-button.tsx';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
@@ -109,6 +110,7 @@ function ShareForm({ isDocked }: { readonly isDocked: boolean }) {
     <div className="share-form" onFocusCapture={pauseRun}>
       {!isPage && <FeatureSlot at="aboveShareLink" />}
       {takesNotes && <NoteEditor isDocked={isDocked} />}
+      <StrandedNotes notes={shareUrl?.strandedNotes ?? []} />
       <CopyField
         label={labels.link}
         pendingText={pending && (async () => getBestAddress((await pending).url))}
@@ -192,6 +194,17 @@ function useOffersSpeakerNotes(): boolean {
     };
   }, [scenario]);
   return isOffered;
+}
+
+const MAX_QUOTED_LENGTH = 40;
+
+/** Names each note whose run the link does not carry. */
+function StrandedNotes({ notes }: { readonly notes: readonly StrandedNote[] }) {
+  const { stranded } = useTexts().dialogs.share.notes;
+  const shorten = (text: string): string =>
+    text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text;
+  const sentences = notes.map(({ note, reason }) => stranded[reason](shorten(note.text)));
+  return <ValidationErrorList problems={[...new Set(sentences)]} />;
 }
 
 function PageLinkNote() {

@@ -3,7 +3,13 @@ import { defaultScenario } from '#scenario/defaults.ts';
 import { type LinkNote, MAX_NOTE_LENGTH, MAX_NOTES, type NoteMark, parseNotes } from '#scenario/links/link-screen.ts';
 import { getTexts } from '#texts/index.ts';
 import { isNarrated, narrator } from '../scene/narration.ts';
-import { findEditedNote, getMomentAtCursor, isAtNote, listNotesWithDrafts } from '../scene/note-moments.ts';
+import {
+  findEditedNote,
+  findReachedRun,
+  getMomentAtCursor,
+  isAtNote,
+  listNotesWithDrafts,
+} from '../scene/note-moments.ts';
 import { editRecord } from '../store/edit-record.ts';
 import { type PieceContent, withVersions } from '../store/pieces.ts';
 import { getRecordId } from '../store/place.ts';
@@ -127,15 +133,18 @@ export function pointNoteAt(mark: NoteMark | undefined): void {
 }
 
 /**
- * Suggests a title for the moment at the cursor, or returns an empty string. A run with a title of its own needs no
- * other. Notes at several moments are not about what happens at one.
+ * Suggests a title for the moment of the first note or, without one, of the cursor. A run with a title of its own needs
+ * no other, and gets an empty string.
  */
 function suggestTitle(state: AppState): string {
   const title = getScenarioTitle(state);
   if ((title !== undefined && title !== defaultScenario.title) || !isNarrated(state)) return '';
-  if (listNotesWithDrafts(state).some((note) => !isAtNote(state, note))) return '';
 
-  const moment = { timeline: currentTimeline(state), step: state.cursor.step };
+  const [first] = listNotesWithDrafts(state);
+  const timeline = first === undefined ? currentTimeline(state) : findReachedRun(state, first);
+  if (timeline === undefined) return '';
+
+  const moment = { timeline, step: (first ?? state).cursor.step };
   return narrator.peek()?.suggestTitle(moment, getTexts(state.language), getCurrentNamer(state)) ?? '';
 }
 

@@ -2,12 +2,15 @@ import { isArranged, type Lecture, needsListLink } from '#scenario/library/playl
 import { isLinkTooLarge, isLinkTooLong } from '#scenario/links/link.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
+import { runJob } from '#scheduler/run-job.ts';
 import { getActivePlaylist, getPlaylistLinkView } from '../scene/playlist.ts';
 import { isShownToOthers } from '../store/current-run.ts';
 import type { Disclosed } from '../store/link-types.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { disclose, discloseLecture, type LinkPurpose } from './disclosure.ts';
+import { loadNoteRunLinks } from './link-fields.ts';
+import type { StrandedNote } from './link-note-runs.ts';
 import { formatRouteLink } from './route-link.ts';
 import { writeLectureLink, writeLink } from './write-link.ts';
 
@@ -51,6 +54,7 @@ export interface ShareUrl {
   readonly tooLong: boolean;
   /** Nobody could open the link. */
   readonly tooLarge?: boolean;
+  readonly strandedNotes?: readonly StrandedNote[];
   /** The text of the run's script, as far as the link has it. */
   readonly script?: string | undefined;
 }
@@ -77,7 +81,9 @@ export async function buildShareUrl(
     content,
   );
   const tooLarge = await isLinkTooLarge(hash, deflateCompression);
-  return { ...toShareUrl(hash), tooLarge, script: content.state.scenario.script?.text };
+  const hasNotes = content.state.notes.length > 0;
+  const strandedNotes = hasNotes ? await runJob((await loadNoteRunLinks()).listStrandedNotes(content, view)) : [];
+  return { ...toShareUrl(hash), tooLarge, strandedNotes, script: content.state.scenario.script?.text };
 }
 
 /**

@@ -14,6 +14,7 @@ import {
   appendLinkNotes,
   appendLinkOriginal,
   appendLinkPlaylist,
+  appendLinkRuns,
   appendLinkScreen,
   encodeListLink,
   encodeRunLinkIncrementally,
@@ -69,8 +70,9 @@ export async function buildScenarioLinkHash(view: LinkViewOptions, content: Disc
   return script !== undefined && needsText ? formatScriptLink(script.text, cursor.step, view) : hash;
 }
 
-async function appendParts(run: string, { details, notes, debug, original, screen }: LinkParts): Promise<string> {
+async function appendParts(run: string, { runs, details, notes, debug, original, screen }: LinkParts): Promise<string> {
   let hash = run;
+  if (runs !== undefined) hash = await appendLinkRuns(hash, runs, deflateCompression);
   if (details !== undefined) hash = await appendLinkMoment(hash, details, deflateCompression);
   if (notes !== undefined) hash = await appendLinkNotes(hash, notes, deflateCompression);
   if (debug !== undefined) hash = await appendLinkDebug(hash, debug, deflateCompression);

@@ -91,16 +91,34 @@ export function findReceivedOriginal(state: RunState): Branch | null {
   return parent ?? state.branches.find(({ id }) => id < branch.id) ?? null;
 }
 
+type DiscussedState = RunState & Pick<RunDocument, 'notes'>;
+
 /** Returns the run that a link has brought for discussion, which a reply answers. Null if there is none. */
-export function findReceivedBranch({ branches, notes, source }: RunState & Pick<RunDocument, 'notes'>): Branch | null {
-  const isDiscussed = hasReceivedNotes({ notes }) || (source.kind === 'custom' && source.isReply === true);
-  return branches.find(({ isReceived }) => isReceived) ?? (isDiscussed ? at(branches, 0) : null);
+export function findReceivedBranch(state: DiscussedState): Branch | null {
+  return listLineage(state).find(({ isReceived }) => isReceived) ?? listLinkedBranches(state).at(-1) ?? null;
 }
 
-/** Whether the run has come with notes. A change then starts a what-if, so that the reply can say what was changed. */
-export function isRunUnderDiscussion(state: RunDocument): boolean {
+/** Returns all runs that a link has brought for discussion. They come before those that the user has added. */
+export function listLinkedBranches({ branches, notes, source }: DiscussedState): readonly Branch[] {
+  const isDiscussed = hasReceivedNotes({ notes }) || (source.kind === 'custom' && source.isReply === true);
+  const lastReceived = branches.findLastIndex(({ isReceived }) => isReceived);
+  return branches.slice(0, Math.max(lastReceived + 1, isDiscussed ? 1 : 0));
+}
+
+/**
+ * Whether the run has come with notes, or has one of the user's ahead of the cursor. A change then starts a what-if, so
+ * that a reply can say what was changed, and each note keeps its moment.
+ */
+export function isRunUnderDiscussion(state: RunDocument & Pick<AppState, 'noteDrafts'>): boolean {
+  if (isSceneDraft(state)) return false;
   const { parent, isReceived = false } = getCurrentBranch(state);
-  return (parent === null || isReceived) && !isSceneDraft(state) && hasReceivedNotes(state);
+  if ((parent === null || isReceived) && hasReceivedNotes(state)) return true;
+
+  // Of several runs, another may have the moment of a later event.
+  const { branches, cursor } = state;
+  return [...state.notes, ...state.noteDrafts].some(({ cursor: { step, atUs } }) =>
+    step === cursor.step ? atUs > cursor.atUs : step > cursor.step && branches.length === 1,
+  );
 }
 
 export function hasReceivedNotes({ notes }: Pick<RunDocument, 'notes'>): boolean {

@@ -210,6 +210,6 @@ function toRestartedRun(store: AppStoreApi, now: RunDocument): RunDocument {
     return keepConversation(now, fresh, getShellTexts(store.getState()).branchName);
 
   const { branches } = withCurrentBranch(now, received.id) ?? now;
-  const kept = branches.filter(({ id }) => id <= received.id);
+  const kept = branches.filter(({ id, isReceived = false }) => id <= received.id || isReceived);
   return { ...fresh, sharedMoment: now.sharedMoment, branches: kept, branchId: received.id };
 }

@@ -41,6 +41,8 @@ export interface Branch {
   readonly writtenAs?: string | undefined;
   /** Whether it has nothing in common with its parent, like a counterexample in a lecture. Its link has no way back. */
   readonly isDetour?: boolean;
+  /** Whether the user has only set up the cluster differently, and has asked for no what-if. */
+  readonly isSetup?: boolean;
 }
 
 /**
@@ -328,7 +330,7 @@ export interface AppActions {
    */
   readonly openBranch: (timeline: Timeline, forkStep: number, name: string, stops?: readonly StopJson[]) => void;
   /** Like `openBranch`, for a run with its own scenario. */
-  readonly openVariantBranch: (variant: Variant, name: string) => void;
+  readonly openVariantBranch: (variant: Variant & Pick<Branch, 'isSetup'>, name: string) => void;
   /** Adds a run with its own scenario, and shows it beside the current one. */
   readonly addBesideBranch: (variant: Variant, name: string) => void;
   /** Replaces the run of the branch that `openBranch` has just opened, within the same undo step. */

@@ -24,6 +24,7 @@ const entry = { index: count, term: count };
 const message = { ref: objectSchema({ from: count, to: count, ordinal: count, copy: count }) };
 const MAX_PATCHED_ACTIONS = 100_000;
 const MAX_WRITTEN_LENGTH = 1_000_000;
+export const MAX_BRANCH_NAME_LENGTH = 200;
 
 const scenarioPatchSchema = objectSchema({
   /** The members that differ from the first run's scenario. Null removes one. */
@@ -88,7 +89,7 @@ export const linkScreenSchema = objectSchema({
   beside: v.exactOptional(
     objectSchema({
       patch: scenarioPatchSchema,
-      names: v.tuple([textSchema(200), textSchema(200)]),
+      names: v.tuple([textSchema(MAX_BRANCH_NAME_LENGTH), textSchema(MAX_BRANCH_NAME_LENGTH)]),
       step: count,
       /** The `stateHash` after that step. */
       fingerprint: textSchema(16),
@@ -99,14 +100,19 @@ export const linkScreenSchema = objectSchema({
 
 const cursorSchema = objectSchema({ step: count, atUs: integerSchema(0, MAX_OFFSET_US), tie: v.exactOptional(count) });
 
-/** The run that a what-if has left. The link's own run is the what-if. */
-export const linkOriginalSchema = objectSchema({
+/** A further run of a link: a scene of the library, or its differences from the link's own run. */
+const otherRun = {
   run: v.union([objectSchema({ scene: textSchema(64), variant: v.nullable(textSchema(64)) }), scenarioPatchSchema]),
-  /** The last step that both runs share. */
-  forkStep: count,
-  /** Where the way back leads, and the `stateHash` there. */
+  /** Where its sender has left it, and the `stateHash` there. */
   cursor: cursorSchema,
   fingerprint: textSchema(16),
+};
+
+/** The run that a what-if has left. The link's own run is the what-if. */
+export const linkOriginalSchema = objectSchema({
+  ...otherRun,
+  /** The last step that both runs share. */
+  forkStep: count,
   /** If the reply has turned the run into a script: the text before the sender's edits. */
   writtenAs: v.exactOptional(textSchema(MAX_WRITTEN_LENGTH)),
 });
@@ -169,6 +175,25 @@ export const linkNotesSchema = listSchema(
   }),
 );
 
+const branchPosition = {
+  name: textSchema(MAX_BRANCH_NAME_LENGTH),
+  /** The index of the earlier run that this one is a what-if of. */
+  parent: v.exactOptional(count),
+  forkStep: count,
+};
+
+/**
+ * All runs of a link whose notes need further ones, oldest first. `own` stands for the link's own run, and `second` for
+ * its original or the run beside it.
+ */
+export const linkRunsSchema = listSchema(
+  MAX_NOTES + 2,
+  v.union([
+    objectSchema({ ...branchPosition, run: enumSchema('own', 'second') }),
+    objectSchema({ ...branchPosition, ...otherRun }),
+  ]),
+);
+
 /** Returns the notes in stored data, or null if it is no list of notes. */
 export function parseNotes(stored: unknown): readonly LinkNote[] | null {
   const parsed = v.safeParse(linkNotesSchema, stored);
@@ -180,6 +205,8 @@ export type NoteMark = v.InferOutput<typeof noteMarkSchema>;
 export type LinkMomentDetails = v.InferOutput<typeof linkMomentSchema>;
 export type LinkDebug = v.InferOutput<typeof linkDebugSchema>;
 export type LinkOriginal = v.InferOutput<typeof linkOriginalSchema>;
+export type LinkOtherRun = Pick<LinkOriginal, keyof typeof otherRun>;
+export type LinkRuns = Readonly<v.InferOutput<typeof linkRunsSchema>>;
 export type LinkScreen = v.InferOutput<typeof linkScreenSchema>;
 type ScenarioPatch = v.InferOutput<typeof scenarioPatchSchema>;
 type Members = { readonly [name: string]: unknown };

@@ -22,11 +22,13 @@ import {
   type LinkMomentDetails,
   type LinkNote,
   type LinkOriginal,
+  type LinkRuns,
   type LinkScreen,
   linkDebugSchema,
   linkMomentSchema,
   linkNotesSchema,
   linkOriginalSchema,
+  linkRunsSchema,
   linkScreenSchema,
 } from './link-screen.ts';
 import { unpackLinkedCode, withPackedCode } from './linked-code.ts';
@@ -98,6 +100,7 @@ export type PageLink = ({ readonly kind: 'home' } | SceneLink | RunLink | Handwr
   readonly screen?: LinkScreen | 'damaged';
   readonly debug?: LinkDebug | 'damaged';
   readonly notes?: readonly LinkNote[] | 'damaged';
+  readonly runs?: LinkRuns | 'damaged';
   readonly details?: LinkMomentDetails | 'damaged';
 };
 
@@ -204,6 +207,10 @@ export function appendLinkPlaylist(
   return appendPart(hash, 'playlist', { playlist: lectureToJson(listed), index: listed.index }, compression);
 }
 
+export function appendLinkRuns(hash: string, runs: LinkRuns, compression: Compression): Promise<string> {
+  return appendPart(hash, 'runs', runs, compression);
+}
+
 export function appendLinkMoment(hash: string, details: LinkMomentDetails, compression: Compression): Promise<string> {
   return appendPart(hash, 'moment', details, compression);
 }
@@ -224,7 +231,7 @@ export function appendLinkScreen(hash: string, screen: LinkScreen, compression: 
   return appendPart(hash, 'show', screen, compression);
 }
 
-type PartName = 'playlist' | 'moment' | 'notes' | 'debug' | 'original' | 'show';
+type PartName = 'playlist' | 'runs' | 'moment' | 'notes' | 'debug' | 'original' | 'show';
 
 /** Appends a compressed part to a link, unless it is empty. */
 async function appendPart(hash: string, name: PartName, value: object, compression: Compression): Promise<string> {
@@ -326,7 +333,8 @@ export async function* parseLinkIncrementally(
   const [beforeDebug, debug] = splitOffPart(beforeOriginal, 'debug');
   const [beforeNotes, notes] = splitOffPart(beforeDebug, 'notes');
   const [beforeMoment, details] = splitOffPart(beforeNotes, 'moment');
-  const [run, playlist] = splitOffPart(beforeMoment, 'playlist');
+  const [beforeRuns, runs] = splitOffPart(beforeMoment, 'runs');
+  const [run, playlist] = splitOffPart(beforeRuns, 'playlist');
 
   const parsed = yield* parseRunAndMoment(original === undefined ? run : `${run}?original${original}`, compression);
   if (!parsed.ok) return parsed;
@@ -338,6 +346,7 @@ export async function* parseLinkIncrementally(
     if (!listed.ok) return listed;
     link = { ...link, view: { ...link.view, ...listed.value.view } };
   }
+  if (runs !== undefined) link = { ...link, runs: await parsePart(runs, linkRunsSchema, compression) };
   if (details !== undefined) link = { ...link, details: await parsePart(details, linkMomentSchema, compression) };
   if (notes !== undefined) link = { ...link, notes: await parsePart(notes, linkNotesSchema, compression) };
   if (debug !== undefined) link = { ...link, debug: await parsePart(debug, linkDebugSchema, compression) };

@@ -3,13 +3,14 @@ import { interpreterPort } from '../code.ts';
 
 /** Converts between a scenario's `code`, which is a whole program, and the short form that links hold. */
 
-/** The places of a scenario or its members in a link's parts: a run, a playlist, an original and a compared run. */
+/** The places of a scenario or its members in a link's parts: a run, a playlist, an original, a compared run and a note's run. */
 const SCENARIO_PATHS = [
   'scenario',
   'playlist.scenes.*.scenario',
   'playlist.scenes.*.scene.scenario',
   'run.members',
   'beside.patch.members',
+  '*.run.members',
 ];
 
 type JsonObject = Record<string, unknown>;

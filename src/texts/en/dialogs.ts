@@ -177,6 +177,13 @@ export const dialogs = {
         },
       },
       withoutMoment: 'This link does not have the note’s moment.',
+      stranded: {
+        gone: (note: string) => `The note “${note}” will open without its moment, because its run is no longer here.`,
+        secret: (note: string) =>
+          `The note “${note}” will open without its moment, because its run would give away a hidden rule.`,
+        exercise: (note: string) =>
+          `The note “${note}” will open without its moment, because the link of an exercise cannot carry its run.`,
+      },
       copy: (count: number) => `Copy link with ${count} notes`,
       copied: 'Link copied, with its notes.',
       removeNote: (number: number) => `Remove note ${number}`,

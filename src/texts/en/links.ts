@@ -25,6 +25,8 @@ export const links = {
   badScreen:
     'The run is open, but the end of this link is damaged, so its comparison, panes, breakpoints or selection are missing. Copy the whole link again.',
   badNotes: 'The run is open, but the notes in this link are damaged and were left out. Copy the whole link again.',
+  badRuns:
+    'Some notes are about another run, which could not be opened. Copy the whole link again, or ask for a new one.',
   badOriginal:
     'This what-if is open without its original run. The end of the link is damaged, or the original has changed since. Copy the whole link again, or ask for a new one.',
   tooLongForAddress: 'This run is too long for the address bar. To send it, click Share and save it as a file.',

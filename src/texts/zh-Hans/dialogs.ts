@@ -172,6 +172,11 @@ export const dialogs: Texts['dialogs'] = {
         },
       },
       withoutMoment: '此链接不含这条留言的时刻。',
+      stranded: {
+        gone: (note) => `留言“${note}”打开时不会带有它的时刻，因为它所在的运行已不在这里。`,
+        secret: (note) => `留言“${note}”打开时不会带有它的时刻，因为它所在的运行会泄露隐藏的规则。`,
+        exercise: (note) => `留言“${note}”打开时不会带有它的时刻，因为练习的链接无法包含它所在的运行。`,
+      },
       copy: (count) => `复制链接（含 ${count} 条留言）`,
       copied: '链接已复制，其中带有留言。',
       removeNote: (number) => `删除第 ${number} 条留言`,

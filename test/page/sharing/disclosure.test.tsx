@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { inflateRawSync } from 'node:zlib';
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import * as fc from 'fast-check';
 import { beforeEach, expect, it, vi } from 'vitest';
@@ -19,6 +18,7 @@ import { firstSeed, sampleSize } from '../../level.ts';
 import { listSourceFiles } from '../../project-files.ts';
 import { app, timeline } from '../page.tsx';
 import { Tab } from '../tab.ts';
+import { unpack } from './conversation.ts';
 
 /** Puts a token into each private part of a place, and reads every way out of the page, unpacked. */
 
@@ -39,13 +39,6 @@ const settle = () => act(() => tab.settle());
 
 /** Long work proceeds only while the tab's virtual time passes. */
 const finish = async <Result,>(work: Promise<Result>): Promise<Result> => (await Promise.all([work, tab.settle()]))[0];
-
-/** Returns a text together with everything that is compressed or percent-encoded in it. */
-function unpack(text: string): string {
-  const payloads = [...text.matchAll(/\/v\d+\.([\w-]+)\./g), ...text.matchAll(/[?&;]\w+=([\w-]+)[0-9a-f]{8}\b/g)];
-  const inflated = payloads.map(([, packed = '']) => inflateRawSync(Buffer.from(packed, 'base64url')).toString());
-  return [text, text.replace(/(%[0-9A-F]{2})+/g, decodeURIComponent), ...inflated].join('\n');
-}
 
 async function readShareDialog(read: () => Promise<string> | string, tick?: string): Promise<string> {
   render(<ShareDialog />);

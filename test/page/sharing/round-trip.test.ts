@@ -14,7 +14,7 @@ import { buildShareUrl } from '#page/sharing/share.ts';
 import { compareWith, getComparedBranches } from '#page/store/branches/comparison.ts';
 import { serializeActions, toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { serializeQueries } from '#page/store/breakpoints/debug-queries.ts';
-import { getCurrentRun, hasStops, isShownToOthers } from '#page/store/current-run.ts';
+import { getCurrentBranch, getCurrentRun, hasStops, isShownToOthers } from '#page/store/current-run.ts';
 import { toPlaceUpdate } from '#page/store/place.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
@@ -87,9 +87,12 @@ const VALUES: Record<CarriedField, (state: AppState) => unknown> = {
   // A script with edited code opens in the debugger without stops.
   source: (state) => state.scriptDraft === null && state.scenario.code === undefined && hasStops(state),
   branchId: (state) => {
-    // A link holds two runs, so a comparison has no original.
-    const { original } = getCurrentRun(state);
-    return original === null || getComparedBranches(state) !== null ? null : serializeActions(original.timeline.spec);
+    // Neither a comparison nor a cluster that was only set up has an original.
+    const { base, original } = getCurrentRun(state);
+    const isSetup = base === 'free' && getCurrentBranch(state).isSetup === true;
+    return original === null || isSetup || getComparedBranches(state) !== null
+      ? null
+      : serializeActions(original.timeline.spec);
   },
   besideId: (state) =>
     getComparedBranches(state)?.map(({ id, name, timeline }) => [

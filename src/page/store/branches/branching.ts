@@ -170,7 +170,7 @@ export function withNewBranch(
 /** Adds a child of the current branch that has its own scenario, and switches to it. */
 export function withVariantBranch(
   snapshot: RunDocument,
-  { scenario, timeline, leftOut }: Variant,
+  { scenario, timeline, leftOut, isSetup }: Variant & Pick<Branch, 'isSetup'>,
   name: string,
   cursor: RunCursor,
 ): RunDocument {
@@ -179,7 +179,7 @@ export function withVariantBranch(
   // A scene or a task with other settings is not that scene or task.
   const keepsSource = ['file', 'link', 'custom'].includes(snapshot.source.kind);
   const setup: Branch['setup'] = { scenario, source: keepsSource ? snapshot.source : { kind: 'custom' } };
-  const fresh = { timeline, forkStep: 0, name, cursor, setup, leftOut };
+  const fresh = { timeline, forkStep: 0, name, cursor, setup, leftOut, ...(isSetup === true && { isSetup }) };
   const next = { ...withNewBranch({ ...snapshot, branches }, fresh), ...setup };
 
   // Another version of a script starts from its own text.

@@ -8,7 +8,7 @@ import { findOriginalSceneBranch, getCurrentBranch } from '../current-run.ts';
 import { isSceneEdited } from '../scene/edited-scene.ts';
 import { currentTimeline } from '../selectors.ts';
 import { appStore } from '../store.ts';
-import type { AppState } from '../types.ts';
+import type { AppState, Branch } from '../types.ts';
 import { describeLapses } from './action-edit.ts';
 import { compareWith } from './comparison.ts';
 
@@ -18,7 +18,11 @@ type ScenarioChange = (scenario: Scenario) => Scenario;
  * Opens a what-if with other settings or rules and the same actions, at the same moment. A notice lists what does not
  * apply there. Returns the problems of the changed scenario; with any, nothing opens.
  */
-export function openVariant(change: ScenarioChange, name: string): readonly ScenarioProblem[] {
+export function openVariant(
+  change: ScenarioChange,
+  name: string,
+  options: Pick<Branch, 'isSetup'> = {},
+): readonly ScenarioProblem[] {
   const { scenario, playing, openVariantBranch, play } = appStore.getState();
   const original = getCurrentBranch(appStore.getState());
   const variant = createVariant(scenario, original.timeline, change);
@@ -26,7 +30,7 @@ export function openVariant(change: ScenarioChange, name: string): readonly Scen
   const misfits = listMisfitStops(appStore.getState(), variant.value.scenario);
   if (misfits.length > 0) return misfits;
 
-  openVariantBranch(variant.value, name);
+  openVariantBranch({ ...variant.value, ...options }, name);
   if (playing && appStore.getState().progress === null) play();
 
   const { timeline, leftOut, settingsLeftOut = [] } = variant.value;
