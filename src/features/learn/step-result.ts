@@ -25,11 +25,7 @@ function judgeStep(step: CourseStep): StepResult {
 
   const results = listAnswerResults(step.name);
   if (results.includes(false)) return 'missed';
-  if (results.every(Boolean)) return 'done';
-
-  const equivalent = step.kind === 'scene' ? step.chapter.pathScene : undefined;
-  const isEquivalentDone = equivalent !== undefined && listAnswerResults(equivalent).every(Boolean);
-  return isEquivalentDone ? 'done' : 'open';
+  return results.every(Boolean) ? 'done' : 'open';
 }
 
 /** Whether each of the scene's questions has an answer. */

@@ -12,7 +12,7 @@ import {
   restoreLecture,
 } from '#scenario/library/playlist.ts';
 import { onPageEnd, onPageStart } from '#scheduler/page-lifetime.ts';
-import { createEntry, createId, lectureStore, type SavedLecture } from './saved-lectures.ts';
+import { lectureStore, type SavedLecture, toSavedLecture } from './saved-lectures.ts';
 
 /**
  * Takes over the one playlist that older releases store, and the unsaved changes to its scenes. Their keys stay, because
@@ -57,11 +57,13 @@ function adoptPlaylist(): void {
   const playlist = hash64(formatPlaylist(list));
   if (list.length === 0 || lectureStore.get().adopted.playlist === playlist) return;
 
-  const fresh: SavedLecture = { id: createId(), title: '', entries: list.map(createEntry), followsPlaylist: true };
-  lectureStore.update(({ lectures, adopted }) => {
+  const fresh: SavedLecture = { ...toSavedLecture({ list }), followsPlaylist: true };
+  lectureStore.update((store) => {
+    const { lectures, adopted } = store;
     const index = lectures.findIndex(({ followsPlaylist }) => followsPlaylist);
     const id = lectures[index]?.id;
     return {
+      ...store,
       lectures: id === undefined ? [fresh, ...lectures] : lectures.with(index, { ...fresh, id }),
       adopted: { ...adopted, playlist },
     };

@@ -6,21 +6,23 @@ import { Button } from '#page/controls/button.tsx';
 import { scrollIntoSight } from '#page/input/scrolling.ts';
 import { getLayout } from '#page/layout/use-layout.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
-import { getActiveLecture, getOriginalPosition, openItem } from '#page/scene/playlist.ts';
+import { getActiveLecture, getOriginalPosition, openItem, openLecture } from '#page/scene/playlist.ts';
 import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
+import { openDialog } from '#page/store/view/open-dialog.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { showContents } from '#page/store/view/view-actions.ts';
 import { Icon } from '#picture/svg/icons.tsx';
-import type { ClassWhatIf, PlaylistItem } from '#scenario/library/playlist.ts';
+import type { ClassWhatIf, Lecture, PlaylistItem } from '#scenario/library/playlist.ts';
 import { ItemPicture } from './item-picture.tsx';
 import { listProgressKeys } from './item-progress.ts';
 import { getLectureName } from './lecture-names.ts';
 import { type ItemProgress, persistedProgress } from './progress.ts';
+import { findSameLecture, findStoredVersion, lectureStore } from './saved-lectures.ts';
 import { ScreenBar } from './screen-bar.tsx';
 import { getLectureTexts } from './texts/index.ts';
 import { goToWhatIf } from './what-ifs/detours.ts';
@@ -99,6 +101,7 @@ export default function Contents({ hasContinue = false }: { readonly hasContinue
       <p>
         {hasBegun ? lectures.readCount(doneCount, rows.length) : lectures.holds(rows.length - slides, slides, whatIfs)}
       </p>
+      <LecturerLine lecture={lecture} />
       {hasBegun && (
         <div className="contents-progress" aria-hidden="true">
           {rows.map(({ index, progress }) => (
@@ -117,6 +120,21 @@ export default function Contents({ hasContinue = false }: { readonly hasContinue
         </Button>
       )}
     </nav>
+  );
+}
+
+/** Offers to present a lecture that is the user's own, and says if it is another version than the stored one. */
+function LecturerLine({ lecture }: { readonly lecture: Lecture }) {
+  const { lectures } = useFeatureTexts(getLectureTexts);
+  const stored = useSyncExternalStore(lectureStore.subscribe, () => findStoredVersion(lecture));
+  if (stored === undefined) return null;
+  return (
+    <p className="contents-lecturer">
+      {findSameLecture(lecture) === undefined && <span>{lectures.version.inContents}</span>}
+      <Button variant="secondary" onClick={() => void openLecture(lecture, 0, () => openDialog({ kind: 'present' }))}>
+        {lectures.present}
+      </Button>
+    </p>
   );
 }
 

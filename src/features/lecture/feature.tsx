@@ -23,7 +23,7 @@ import { isCoursePlaylist } from '#scenario/library/course.ts';
 import { isSelfStudyPlaylist } from '#scenario/library/playlist.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
 import { isEditorScreenShown } from './editor-state.ts';
-import { findSavedLecture } from './saved-lectures.ts';
+import { findStoredVersion } from './saved-lectures.ts';
 import { getLectureLabels } from './texts/labels.ts';
 import { getWhatIfHeadline } from './what-ifs/open-what-if.ts';
 import { EditorScreen, withEditor } from './with-editor.ts';
@@ -139,7 +139,7 @@ function hasLecture({ linkOptions }: Pick<AppState, 'linkOptions'>): boolean {
 }
 
 function isOwnLectureActive(state: AppState): boolean {
-  return findSavedLecture(getActiveLecture(state).id) !== undefined;
+  return findStoredVersion(getActiveLecture(state)) !== undefined;
 }
 
 /** Whether a link leads to a whole lecture, and not to one of its moments. */

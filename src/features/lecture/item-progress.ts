@@ -1,19 +1,11 @@
-import { hash64 } from '#base/hash.ts';
-import { formatLecture, getItemName, type Lecture, type Playlist } from '#scenario/library/playlist.ts';
+import { getLectureId, listItemIds } from '#scenario/library/item-ids.ts';
+import type { Lecture } from '#scenario/library/playlist.ts';
 import { type ItemProgress, persistedProgress } from './progress.ts';
-
-/** Names each item by what it is and not by its position, so that its tick survives a newer link to the lecture. */
-function listItemNames(list: Playlist): string[] {
-  const names = list.map((item) =>
-    item.slide === undefined ? getItemName(item) : hash64(item.slide.title || JSON.stringify(item.slide)),
-  );
-  return names.map((name, index) => `${name} ${names.slice(0, index).filter((other) => other === name).length}`);
-}
 
 /** Returns each item's key in `persistedProgress`. */
 export function listProgressKeys(lecture: Lecture): string[] {
-  const id = lecture.id ?? hash64(formatLecture(lecture));
-  return listItemNames(lecture.list).map((name) => `${id} ${name}`);
+  const lectureId = getLectureId(lecture);
+  return listItemIds(lecture).map((itemId) => `${lectureId} ${itemId}`);
 }
 
 /** Saves how far an item has been read. A finished item stays marked as done when it is read again. */

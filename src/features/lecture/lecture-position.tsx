@@ -12,17 +12,18 @@ import type { AppState } from '#page/store/types.ts';
 import { showContents } from '#page/store/view/view-actions.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { listProgressKeys, recordProgress } from './item-progress.ts';
-import { findSavedLecture, lectureStore } from './saved-lectures.ts';
+import { findEntry, findStoredVersion, lectureStore } from './saved-lectures.ts';
 import { getLectureTexts } from './texts/index.ts';
 import { withEditor } from './with-editor.ts';
 
 /** The position in the open lecture, which leads to its contents, between the arrows to its neighbours. */
 export default function LecturePosition() {
   const { lectures, playlists } = useFeatureTexts(getLectureTexts);
-  const { id, list } = useAppState(getActiveLecture);
+  const lecture = useAppState(getActiveLecture);
+  const { list } = lecture;
   const index = useAppState((state) => getOriginalPosition(state, state.linkOptions)?.index);
   const isOpen = useAppState((state) => state.areContentsOpen);
-  const own = useSyncExternalStore(lectureStore.subscribe, () => findSavedLecture(id));
+  const own = useSyncExternalStore(lectureStore.subscribe, () => findStoredVersion(lecture));
   useProgressRecording();
   if (index === undefined) return null;
 
@@ -42,7 +43,7 @@ export default function LecturePosition() {
       {own !== undefined && (
         <Button
           className="lecture-arrow"
-          onClick={() => void withEditor((editor) => editor.openEntry(own.id, own.entries[index]?.key))}
+          onClick={() => void withEditor((editor) => editor.openEntry(own.id, findEntry(own, lecture, index)?.key))}
         >
           {lectures.edit}
         </Button>

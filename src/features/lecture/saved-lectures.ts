@@ -1,88 +1,42 @@
+import { at } from '#base/assert.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { hash64 } from '#base/hash.ts';
 import { weakMemoize } from '#base/memoize.ts';
 import { omit } from '#base/omit.ts';
+import type { Persisted } from '#page/store/persisted.ts';
 import { persistedWork } from '#page/store/persisted-work.ts';
+import { listItemIds, withItemIds } from '#scenario/library/item-ids.ts';
+import type { Lecture, PlaylistItem } from '#scenario/library/playlist.ts';
 import {
-  type ClassWhatIf,
-  type ItemJson,
-  itemFromJson,
-  itemToJson,
-  type Lecture,
-  type PlaylistItem,
-} from '#scenario/library/playlist.ts';
+  getPublishedId,
+  type LectureEntry,
+  type LectureStore,
+  mergeLectures,
+  readLectures,
+  type SavedLecture,
+  withAllItemIds,
+  writeLectures,
+} from './lecture-storage.ts';
 
-/** The lectures in this browser. Only `toLecture` leads from here to a link, a file or a presentation. */
+/** The lectures in this browser. Only `toLecture` leads from here to a link, a file for students or a presentation. */
 
-export interface LectureEntry {
-  /** Identifies the entry while it is edited and moved, also from another tab. */
-  readonly key: string;
-  readonly item: PlaylistItem;
-  /** The what-ifs from class that are neither kept nor discarded. They are no part of the item, and so never leave. */
-  readonly waiting: readonly ClassWhatIf[];
-}
+export type { LectureEntry, SavedLecture };
 
-export interface SavedLecture {
-  readonly id: string;
-  readonly title: string;
-  readonly entries: readonly LectureEntry[];
-  /** For a ready-made or received lecture that is stored only for its waiting what-ifs: the hash of its text. */
-  readonly borrowedFrom?: string;
-  /** Set while it is an unchanged copy of the playlist that older releases store. */
-  readonly followsPlaylist?: true;
-}
+const stored = persistedWork<LectureStore>('lectures', {
+  read: readLectures,
+  write: writeLectures,
+  merge: mergeLectures,
+});
 
-interface LectureStore {
-  /** The newest first. */
-  readonly lectures: readonly SavedLecture[];
-  /** The hashes of what was last taken over from older releases. */
-  readonly adopted: { readonly playlist?: string; readonly edits?: string };
-}
-
-interface StoredLecture extends Omit<SavedLecture, 'entries'> {
-  readonly entries: readonly (Omit<LectureEntry, 'item'> & { readonly item: ItemJson })[];
-}
-
-function read(text: string | null): LectureStore {
-  const { lectures = [], adopted = {} } = JSON.parse(text ?? '{}') as Partial<
-    Pick<LectureStore, 'adopted'> & { readonly lectures: readonly StoredLecture[] }
-  >;
-  const readEntries = ({ entries }: StoredLecture): LectureEntry[] =>
-    entries.flatMap((entry) => {
-      const item = itemFromJson(entry.item);
-      return item === null ? [] : { ...entry, item };
-    });
-  return { lectures: lectures.map((lecture) => ({ ...lecture, entries: readEntries(lecture) })), adopted };
-}
-
-/** Serializes an entry. Memoized, because each keystroke writes all lectures, and only one entry has changed. */
-const formatEntry = weakMemoize((entry: LectureEntry) => ({
-  json: JSON.stringify({ ...entry, item: itemToJson(entry.item) }),
-}));
-
-function write({ lectures, adopted }: LectureStore): string {
-  const written = lectures.map(
-    ({ entries, ...head }) =>
-      `${JSON.stringify(head).slice(0, -1)},"entries":[${entries.map((entry) => formatEntry(entry).json).join()}]}`,
-  );
-  return `{"adopted":${JSON.stringify(adopted)},"lectures":[${written.join()}]}`;
-}
-
-/** Merges imported lectures with the stored ones. Of two versions of one lecture, both stay. */
-function merge(stored: LectureStore, copy: LectureStore): LectureStore {
-  const lectures = [...stored.lectures];
-  for (const lecture of copy.lectures) {
-    const isSame = ({ title, entries }: SavedLecture): boolean =>
-      title === lecture.title && isDeepEqual(entries, lecture.entries);
-    if (lectures.some(isSame)) continue;
-
-    const isTaken = lectures.some(({ id }) => id === lecture.id);
-    lectures.push(isTaken ? { ...omit(lecture, 'followsPlaylist'), id: hash64(JSON.stringify(lecture)) } : lecture);
-  }
-  return { lectures, adopted: { ...copy.adopted, ...stored.adopted } };
-}
-
-export const lectureStore = persistedWork<LectureStore>('lectures', { read, write, merge });
+/** Each update gives new entries their item IDs, which no later edit changes. */
+export const lectureStore: Persisted<LectureStore> = {
+  ...stored,
+  update: (edit) =>
+    stored.update((before) => {
+      const after = edit(before);
+      return { ...after, lectures: after.lectures.map(withAllItemIds) };
+    }),
+};
 
 export function getSavedLectures(): readonly SavedLecture[] {
   return lectureStore.get().lectures;
@@ -92,6 +46,24 @@ export function findSavedLecture(id: string | undefined): SavedLecture | undefin
   return getSavedLectures().find((lecture) => lecture.id === id);
 }
 
+/** Returns the record that holds exactly this lecture. */
+export function findSameLecture({ id, title = '', list }: Lecture): SavedLecture | undefined {
+  return getSavedLectures().find(
+    (saved) => getPublishedId(saved) === id && saved.title === title && isDeepEqual(toLecture(saved).list, list),
+  );
+}
+
+/** Returns the record of a lecture that a link, a file or a presentation has: the same version, or else the user's own. */
+export function findStoredVersion(lecture: Lecture): SavedLecture | undefined {
+  return findSameLecture(lecture) ?? listOwnLectures().find((own) => getPublishedId(own) === lecture.id);
+}
+
+/** Finds the entry for an item of any version of a lecture. */
+export function findEntry({ entries }: SavedLecture, lecture: Lecture, index: number): LectureEntry | undefined {
+  const id = listItemIds(lecture)[index];
+  return entries.find(({ itemId }) => itemId === id);
+}
+
 export function countWaitingWhatIfs({ entries }: SavedLecture): number {
   return entries.reduce((sum, { waiting }) => sum + waiting.length, 0);
 }
@@ -99,7 +71,7 @@ export function countWaitingWhatIfs({ entries }: SavedLecture): number {
 /** Whether the user has put nothing into it that would be missed. */
 export function isBlank(lecture: SavedLecture): boolean {
   if (lecture.borrowedFrom !== undefined) return countWaitingWhatIfs(lecture) === 0;
-  return lecture.title === '' && lecture.entries.length === 0;
+  return lecture.title === '' && lecture.entries.length === 0 && lecture.unreadable === undefined;
 }
 
 export function listOwnLectures(): readonly SavedLecture[] {
@@ -111,7 +83,21 @@ export function createId(): string {
 }
 
 export function createEntry(item: PlaylistItem): LectureEntry {
-  return { key: createId(), item, waiting: [] };
+  const key = createId();
+  // All new slides are blank at first, so their default ID would pass a removed slide's ticks on to the next.
+  return { key, ...(item.slide !== undefined && { itemId: key }), item, waiting: [] };
+}
+
+/** Returns a record for a lecture, in which it and its items keep their IDs. It replaces no other record. */
+export function toSavedLecture(lecture: Lecture): SavedLecture {
+  const { id = createId(), title = '', list } = lecture;
+  const itemIds = listItemIds(lecture);
+  const entries = list.map((item, index) => ({ key: createId(), itemId: at(itemIds, index), item, waiting: [] }));
+
+  const isTaken = getSavedLectures().some((other) => other.id === id || getPublishedId(other) === id);
+  return isTaken
+    ? { id: createId(), version: { of: id, addedAtMs: Date.now() }, title, entries }
+    : { id, title, entries };
 }
 
 export function addLecture(lecture: SavedLecture): void {
@@ -132,6 +118,11 @@ export function removeLecture(id: string): void {
   lectureStore.update((store) => ({ ...store, lectures: store.lectures.filter((lecture) => lecture.id !== id) }));
 }
 
-export const toLecture = weakMemoize(
-  ({ id, title, entries }: SavedLecture): Lecture => ({ id, title, list: entries.map(({ item }) => item) }),
-);
+export const toLecture = weakMemoize((saved: SavedLecture): Lecture => {
+  const { title, entries } = saved;
+  const lecture = { id: getPublishedId(saved), title, list: entries.map(({ item }) => item) };
+  return withItemIds(
+    lecture,
+    entries.map(({ itemId }) => itemId),
+  );
+});

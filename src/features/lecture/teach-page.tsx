@@ -21,11 +21,14 @@ import { LIBRARY_PART } from '#page/store/view/route.ts';
 import { showContents } from '#page/store/view/view-actions.ts';
 import { COURSE_PARTS } from '#scenario/library/course.ts';
 import { isSelfStudyPlaylist, type Lecture, NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
+import { saveBackup, useNeedsBackup } from './backups.ts';
 import { ItemPicture } from './item-picture.tsx';
 import { findReadyMade, getLectureName, READY_MADE, useLectureSummary } from './lecture-names.ts';
 import { NewLectureButton } from './new-lecture-button.tsx';
 import {
   countWaitingWhatIfs,
+  findSameLecture,
+  findStoredVersion,
   getSavedLectures,
   isBlank,
   lectureStore,
@@ -51,7 +54,7 @@ export default function TeachPage() {
   const isReceived =
     activeText !== undefined &&
     !isSelfStudyPlaylist(activeText) &&
-    (findReadyMade(active) ?? findBorrowed(activeText) ?? saved.find(({ id }) => id === active.id)) === undefined;
+    (findReadyMade(active) ?? findBorrowed(activeText) ?? findSameLecture(active)) === undefined;
   const hasLectures = listed.length > 0 || isReceived;
 
   return (
@@ -150,6 +153,34 @@ function WaitingButton({ saved }: { readonly saved: SavedLecture | undefined }) 
   );
 }
 
+function BackupLine({ lecture, name }: { readonly lecture: SavedLecture; readonly name: string }) {
+  const { lectures, common } = useFeatureTexts(getLectureTexts);
+  const { backup } = lectures;
+  if (!useNeedsBackup(lecture)) return null;
+  return (
+    <p title={backup.why}>
+      {backup.needed}{' '}
+      <Button variant="quiet" aria-label={backup.save + common.signs.colon + name} onClick={() => saveBackup(lecture)}>
+        {backup.save}
+      </Button>
+    </p>
+  );
+}
+
+/** Tells a stored lecture apart from its other versions, if it has come after one of them. */
+function VersionMark({ saved }: { readonly saved: SavedLecture }) {
+  const { lectures } = useFeatureTexts(getLectureTexts);
+  const language = useAppState((state) => state.language);
+  const { id, version } = saved;
+  const hasOthers = getSavedLectures().some(
+    (other) => other.id !== id && !isBlank(other) && toLecture(other).id === version?.of,
+  );
+  if (version === undefined || !hasOthers) return null;
+
+  const time = new Date(version.addedAtMs).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
+  return <mark>{lectures.version.added(time)}</mark>;
+}
+
 /** A lecture of the user's own, or one that has come as a link or a file. */
 function LectureCard({ lecture, saved }: { readonly lecture: Lecture; readonly saved?: SavedLecture }) {
   const { lectures, common } = useFeatureTexts(getLectureTexts);
@@ -157,6 +188,8 @@ function LectureCard({ lecture, saved }: { readonly lecture: Lecture; readonly s
   const summary = useLectureSummary(lecture.list);
   const getTitle = useSceneTitle();
   const own = saved?.borrowedFrom === undefined ? saved : undefined;
+  const isOtherVersion = saved === undefined && findStoredVersion(lecture) !== undefined;
+  const describeReceived = isOtherVersion ? lectures.version.open : lectures.received;
   const hasLostMoment = lecture.list.some((item) => item.own?.scenario.beats?.some(({ momentLost }) => momentLost));
   const pictures = lecture.list.slice(0, MAX_CARD_PICTURES).map((item, index) => ({ item, index }));
 
@@ -166,9 +199,12 @@ function LectureCard({ lecture, saved }: { readonly lecture: Lecture; readonly s
         <div>
           <h3>{name}</h3>
           <p>
-            {own === undefined ? lectures.received(summary) : summary} <WaitingButton saved={saved} />
+            {own === undefined ? describeReceived(summary) : summary} <WaitingButton saved={saved} />
             {hasLostMoment && <mark>{lectures.hasLostMoment}</mark>}
+            {saved?.unreadable !== undefined && <mark>{lectures.unreadable(saved.unreadable.length)}</mark>}
+            {saved !== undefined && <VersionMark saved={saved} />}
           </p>
+          {own !== undefined && <BackupLine lecture={own} name={name} />}
         </div>
         {own === undefined ? (
           <EditCopyButton lecture={lecture} name={name} />
@@ -187,6 +223,9 @@ function LectureCard({ lecture, saved }: { readonly lecture: Lecture; readonly s
           {own !== undefined && (
             <>
               <EditCopyButton lecture={lecture} name={name} />
+              <Button variant="quiet" onClick={() => saveBackup(own)}>
+                {lectures.backup.save}
+              </Button>
               <Button variant="quiet" onClick={() => void withEditor((editor) => editor.deleteLecture(own))}>
                 {lectures.delete}
               </Button>

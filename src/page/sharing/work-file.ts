@@ -1,6 +1,7 @@
 import { WORK_KINDS } from '../store/persisted-work.ts';
 import { appStore } from '../store/store.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
+import { openRoute } from '../store/view/route.ts';
 import { downloadFile } from './save-file.ts';
 import { getSharingTexts } from './texts/index.ts';
 
@@ -8,12 +9,17 @@ import { getSharingTexts } from './texts/index.ts';
 
 interface WorkFile {
   readonly raftlightWork: 1;
+  /** Set in the backup of a lecture, which is listed on that page. */
+  readonly page?: 'teach';
   readonly work: Readonly<Record<string, string>>;
 }
 
-export function formatWorkFile(): string {
-  const work = Object.fromEntries([...WORK_KINDS].map(([name, { getText }]) => [name, getText()]));
-  return `${JSON.stringify({ raftlightWork: 1, work } satisfies WorkFile, null, 2)}\n`;
+function readAllWork(): WorkFile['work'] {
+  return Object.fromEntries([...WORK_KINDS].map(([name, { getText }]) => [name, getText()]));
+}
+
+export function formatWorkFile(content: Omit<WorkFile, 'raftlightWork'> = { work: readAllWork() }): string {
+  return `${JSON.stringify({ raftlightWork: 1, ...content } satisfies WorkFile, null, 2)}\n`;
 }
 
 export function downloadWorkFile(): void {
@@ -33,8 +39,10 @@ export function addWorkFile(text: string): string | null {
   if (merges === null) return workFile.unreadableFile;
 
   for (const merge of merges) merge();
+  const isOfLecture = (JSON.parse(text) as WorkFile).page === 'teach';
+  if (isOfLecture) openRoute('teach');
   const action = { label: menus.work, run: () => openDialog({ kind: 'work' }) };
-  setNotice({ kind: 'info', text: workFile.fileAdded, action });
+  setNotice({ kind: 'info', text: workFile.fileAdded, ...(!isOfLecture && { action }) });
   return null;
 }
 

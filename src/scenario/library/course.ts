@@ -9,8 +9,6 @@ interface Chapter {
   /** The anchor in the article at which this chapter's reading starts. The reading ends at the next chapter's anchor. */
   readonly article: string;
   readonly scene: string;
-  /** The scene of the playlist `path` that teaches the same. Its stored answers count for `scene`. */
-  readonly pathScene?: string;
   /** A second scene. In part one it is not in the playlist, whose scenes links rely on. */
   readonly sequel?: string;
   readonly task: string;
@@ -24,7 +22,6 @@ const PART_ONE = [
     id: 'majorities',
     article: 'why-a-majority',
     scene: 'shared-voter',
-    pathScene: 'one-vote-per-term',
     task: 'two-leaders',
     rule: 'win',
   },
@@ -32,7 +29,6 @@ const PART_ONE = [
     id: 'log',
     article: 'the-log',
     scene: 'when-it-is-done',
-    pathScene: 'lagging-commit',
     sequel: 'half-copied',
     task: 'three-are-enough',
   },
@@ -41,7 +37,6 @@ const PART_ONE = [
     id: 'repair',
     article: 'repairing-logs',
     scene: 'leftover-entry',
-    pathScene: 'repairing-logs',
     task: 'remove-an-entry',
     rule: 'accept',
   },
@@ -49,7 +44,6 @@ const PART_ONE = [
     id: 'voteRule',
     article: 'the-stale-candidate',
     scene: 'up-to-date-log',
-    pathScene: 'who-could-win',
     task: 'longer-log-wins',
     rule: 'vote',
   },
@@ -57,7 +51,6 @@ const PART_ONE = [
     id: 'trap',
     article: 'the-last-trap',
     scene: 'last-trap',
-    pathScene: 'old-term-trap',
     task: 'replace-a-majority',
     rule: 'commit',
   },

@@ -27,10 +27,13 @@ const MAX_STEP_NUMBER = 1_000_000;
 
 const idSchema = patternSchema(/^[a-z0-9-]{1,40}$/, 'a name of small letters, digits and hyphens');
 
-/** The members that name a lecture. */
+const MAX_ITEM_ID_LENGTH = 100;
+
+/** The members that name a lecture and its items. */
 export const lectureNameSchema = objectSchema({
   id: v.exactOptional(idSchema),
   title: v.exactOptional(textSchema(MAX_TITLE_LENGTH)),
+  itemIds: v.exactOptional(v.record(v.string(), textSchema(MAX_ITEM_ID_LENGTH))),
 });
 
 const whatIfSchema = objectSchema({

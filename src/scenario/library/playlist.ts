@@ -74,6 +74,8 @@ export interface Lecture {
   /** Stays the same through all edits, so that a student's progress outlasts a newer link. */
   readonly id?: string | undefined;
   readonly title?: string | undefined;
+  /** The ID of each item that has another than its default one, by that default (item-ids.ts). Never empty. */
+  readonly itemIds?: Readonly<Record<string, string>> | undefined;
   readonly list: Playlist;
 }
 
@@ -165,12 +167,13 @@ interface PlaylistJson extends Omit<Lecture, 'list'> {
   readonly scenes: readonly ItemJson[];
 }
 
-export function lectureToJson({ id, title, list }: Lecture): PlaylistJson {
+export function lectureToJson({ id, title, itemIds, list }: Lecture): PlaylistJson {
   return {
     raftlightPlaylist: PLAYLIST_VERSION,
     ...(id && { id }),
     ...(title && { title }),
     scenes: list.map(itemToJson),
+    ...(itemIds && { itemIds }),
   };
 }
 
@@ -235,7 +238,9 @@ export function restoreLecture(formatted: string): Lecture {
 }
 
 export function formatLecture(lecture: Lecture): string {
-  return lecture.id || lecture.title ? JSON.stringify(lectureToJson(lecture)) : formatPlaylist(lecture.list);
+  return lecture.id || lecture.title || lecture.itemIds
+    ? JSON.stringify(lectureToJson(lecture))
+    : formatPlaylist(lecture.list);
 }
 
 /** Formats a playlist as text: a name such as `lecture`, a list such as `same-log,old-term-trap/off`, or else JSON. */

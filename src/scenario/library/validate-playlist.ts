@@ -26,7 +26,13 @@ import { lectureNameSchema, playlistItemSchema } from './playlist-schema.ts';
 const EMPTY_SLIDE = { title: '', text: '' };
 
 export function validatePlaylist(json: unknown): Result<Lecture, string> {
-  const { raftlightPlaylist: version, scenes, id, title } = (json ?? {}) as { readonly [member: string]: unknown };
+  const {
+    raftlightPlaylist: version,
+    scenes,
+    id,
+    title,
+    itemIds,
+  } = (json ?? {}) as { readonly [member: string]: unknown };
   if (typeof version === 'number' && version > PLAYLIST_VERSION)
     return fail(`This lecture has version ${version}. Open it with a newer Raftlight.`);
   if (version !== PLAYLIST_VERSION)
@@ -41,6 +47,7 @@ export function validatePlaylist(json: unknown): Result<Lecture, string> {
   const name = v.safeParse(lectureNameSchema, {
     ...(id !== undefined && { id }),
     ...(title !== undefined && { title }),
+    ...(itemIds !== undefined && { itemIds }),
   });
   if (!name.success) return fail(`The lecture’s ${v.getDotPath(name.issues[0]) ?? 'name'}: ${name.issues[0].message}`);
 

@@ -43,7 +43,7 @@ it.each(COURSE_PARTS)(
   },
 );
 
-it('counts the answers, tasks and rules that are already stored', async () => {
+it('counts the stored answers, tasks and rules, and no answer to another scene on the same subject', async () => {
   localStorage.setItem(
     'raftlight.answers',
     '{"same-log":{"2":false},"first-election":{"1":true},"one-vote-per-term":{"6":true}}',
@@ -56,7 +56,6 @@ it('counts the answers, tasks and rules that are already stored', async () => {
     step(kinds.task, chapters.order.task, results.done),
     step(kinds.scene, 'The first election', results.done),
     step(kinds.task, chapters.elections.task, results.done),
-    step(kinds.scene, 'Two candidates need the same voter', results.done),
     step(kinds.task, chapters.majorities.task, results.done),
     step(kinds.rule, chapters.twoLeaders.rule, results.done),
   ]);

@@ -7,6 +7,7 @@ import EditorScreen from '#features/lecture/editor/editor-screen.tsx';
 import { keepWhatIf, selectStops } from '#features/lecture/editor/item-edits.ts';
 import { editCopy } from '#features/lecture/editor/lectures.ts';
 import { openEntry } from '#features/lecture/editor/open-entry.ts';
+import { listProgressKeys } from '#features/lecture/item-progress.ts';
 import LecturePosition from '#features/lecture/lecture-position.tsx';
 import { getSavedLectures, listOwnLectures, toLecture } from '#features/lecture/saved-lectures.ts';
 import { author } from '#features/lecture/texts/en/author.ts';
@@ -97,6 +98,17 @@ it('keeps those of a ready-made lecture beside it, and keeping one makes an own 
     lectures.readyMade['short-lecture'].title,
     author.lectureCopied,
   ]);
+});
+
+it('keeps the students’ ticks when a what-if is kept in a lecture that has come as a file', async () => {
+  const received = { id: 'week', title: 'Week', itemIds: { 'split-vote 0': 'earlier' }, list: LIST };
+  await improvise(received, 0, [1, 1]);
+  const borrowed = at(getSavedLectures(), 0);
+  const entry = at(borrowed.entries, 0);
+
+  await openEntry(borrowed.id, entry.key);
+  keepWhatIf(entry, at(entry.waiting, 0));
+  expect(listProgressKeys(toLecture(saved()))).toEqual(['week when-it-is-done 0', 'week earlier']);
 });
 
 it('follows its stop, and is marked and kept when that is deleted', async () => {

@@ -11,6 +11,7 @@ import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { Icon } from '#picture/svg/icons.tsx';
+import { saveBackup, useNeedsBackup } from '../backups.ts';
 import { closeSceneEditor } from '../editor-state.ts';
 import { getLectureName } from '../lecture-names.ts';
 import { findSavedLecture, lectureStore, type SavedLecture, toLecture } from '../saved-lectures.ts';
@@ -26,6 +27,7 @@ import { useRequestedFocus } from './text-field.tsx';
 
 /** The one editor: a lecture's filmstrip, the open item's stops, and a preview to type into. A scene may also be alone in it. */
 export default function EditorScreen() {
+  const { lectures } = useFeatureTexts(getLectureTexts);
   const lectureId = useAppState((state) => state.sceneEditor?.lectureId);
   const itemKey = useAppState((state) => state.sceneEditor?.itemKey);
   const runId = useAppState((state) => state.runId);
@@ -37,6 +39,11 @@ export default function EditorScreen() {
     <>
       {lecture === undefined ? <SceneBar /> : <LectureBar lecture={lecture} />}
       <main className="author lecture-editor">
+        {lecture?.unreadable !== undefined && (
+          <p>
+            <mark>{lectures.unreadable(lecture.unreadable.length)}</mark>
+          </p>
+        )}
         {lecture !== undefined && lecture.entries.length > 0 && <Filmstrip lecture={lecture} openKey={itemKey} />}
         {lecture?.entries.length === 0 && <FirstItemChoices />}
         {hasItem && (
@@ -90,6 +97,7 @@ function LectureBar({ lecture: saved }: { readonly lecture: SavedLecture }) {
     <ScreenBar start={start}>
       <div className="editor-actions">
         <UndoButton />
+        {!isEmpty && <BackupButton lecture={saved} />}
         <Button variant="secondary" disabled={isEmpty} onClick={share}>
           <Icon name="share" size={15} /> {topbar.share}
         </Button>
@@ -121,6 +129,18 @@ function SceneBar() {
         </Button>
       </div>
     </ScreenBar>
+  );
+}
+
+/** Asks the browser to keep the lecture. Where it makes no such promise, this is shown until a backup has every change. */
+function BackupButton({ lecture }: { readonly lecture: SavedLecture }) {
+  const { backup } = useFeatureTexts(getLectureTexts).lectures;
+  return (
+    useNeedsBackup(lecture, true) && (
+      <Button variant="tinted" title={backup.why} onClick={() => saveBackup(lecture)}>
+        {backup.short}
+      </Button>
+    )
   );
 }
 

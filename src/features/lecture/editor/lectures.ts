@@ -4,15 +4,18 @@ import { getActiveLecture } from '#page/scene/playlist.ts';
 import { appStore } from '#page/store/store.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { canonicalScenario } from '#scenario/format.ts';
+import { getLectureId } from '#scenario/library/item-ids.ts';
 import { type Lecture, MAX_PLAYLIST_LENGTH, type PlaylistItem, type SceneItem } from '#scenario/library/playlist.ts';
 import { parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { MAX_ITEM_MINUTES, MAX_TITLE_LENGTH } from '#scenario/library/playlist-schema.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { getLectureName } from '../lecture-names.ts';
+import { askForLastingStorage } from '../backups.ts';
+import { findReadyMade, getLectureName } from '../lecture-names.ts';
 import {
   addLecture,
   createEntry,
   createId,
+  findSameLecture,
   findSavedLecture,
   getSavedLectures,
   isBlank,
@@ -20,6 +23,7 @@ import {
   removeLecture,
   type SavedLecture,
   toLecture,
+  toSavedLecture,
   updateLecture,
 } from '../saved-lectures.ts';
 import { getLectureTexts } from '../texts/index.ts';
@@ -31,15 +35,14 @@ import { requestTextFocus } from './scene-edits.ts';
 /** Creates, copies and deletes whole lectures, and adds to one from outside the editor. */
 
 /** Saves a new lecture. One that comes from another browser keeps its ID, so that its students keep their ticks. */
-function createLecture({ id, title = '', list }: Lecture): SavedLecture {
+function createLecture(lecture: Lecture): SavedLecture {
   // An empty lecture of the user's own stays, since another tab may have it open.
   for (const saved of getSavedLectures())
     if (saved.borrowedFrom !== undefined && isBlank(saved)) removeLecture(saved.id);
 
-  const isFree = id !== undefined && findSavedLecture(id) === undefined;
-  const lecture = { id: isFree ? id : createId(), title, entries: list.map(createEntry) };
-  addLecture(lecture);
-  return lecture;
+  const saved = toSavedLecture(lecture);
+  addLecture(saved);
+  return saved;
 }
 
 export async function startLecture(title = ''): Promise<void> {
@@ -47,12 +50,17 @@ export async function startLecture(title = ''): Promise<void> {
   if (await openEntry(lecture.id)) requestTextFocus();
 }
 
+/** A copy of a ready-made lecture, or of one of the user's own, is a new lecture. Any other stays the one that it is. */
 export async function editCopy(lecture: Lecture): Promise<void> {
   const { language } = appStore.getState();
   const name = getLectureName(lecture, language);
-  const isTaken = listOwnLectures().some(({ title }) => title === name);
+  const same = findSameLecture(lecture);
+  const isNew = findReadyMade(lecture) !== undefined || (same !== undefined && same.borrowedFrom === undefined);
+  const id = isNew ? createId() : getLectureId(lecture);
+
+  const isTaken = listOwnLectures().some((own) => own.title === name && toLecture(own).id !== id);
   const title = isTaken ? getLectureTexts(language).lectures.copyOf(name).slice(0, MAX_TITLE_LENGTH) : name;
-  await openEntry(createLecture({ ...lecture, title }).id);
+  await openEntry(createLecture({ ...lecture, id, title }).id);
 }
 
 /** Opens a lecture or a playlist of "Your work" as one of the user's lectures. */
@@ -109,6 +117,7 @@ export function addToLecture(item: PlaylistItem, opens = false): void {
 
     const entry = createEntry(item);
     updateLecture(lecture.id, (stored) => ({ ...stored, entries: [...stored.entries, entry] }));
+    void askForLastingStorage();
     const edit = (): void => void openEntry(lecture.id, entry.key);
     if (opens) return edit();
 

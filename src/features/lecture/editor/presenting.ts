@@ -3,7 +3,7 @@ import { appStore } from '#page/store/store.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import type { Lecture } from '#scenario/library/playlist.ts';
 import { getStops } from '#scenario/types.ts';
-import { findSavedLecture, toLecture } from '../saved-lectures.ts';
+import { findEntry, findStoredVersion, toLecture } from '../saved-lectures.ts';
 import { getLectureTexts } from '../texts/index.ts';
 import { getEditedLecture } from './lecture-changes.ts';
 import { editCopy } from './lectures.ts';
@@ -12,13 +12,13 @@ import { findStopGap } from './stop-gaps.ts';
 
 function listProblems(lecture: Lecture): { text: string; fix: () => void }[] {
   const { author, topbar } = getLectureTexts(appStore.getState().language);
-  const saved = findSavedLecture(lecture.id);
+  const saved = findStoredVersion(lecture);
 
   return lecture.list.flatMap(({ own }, index) => {
     if (own === undefined) return [];
     const gaps = new Set(getStops(own.scenario).flatMap((stop) => findStopGap(stop) ?? []));
     const fix = (): void =>
-      void (saved === undefined ? editCopy(lecture) : openEntry(saved.id, saved.entries[index]?.key));
+      void (saved === undefined ? editCopy(lecture) : openEntry(saved.id, findEntry(saved, lecture, index)?.key));
     const title = own.scenario.title ?? topbar.untitled;
     return [...gaps].map((gap) => ({ text: author.itemProblem(index + 1, title, author.gapKinds[gap]), fix }));
   });

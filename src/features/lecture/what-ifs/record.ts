@@ -20,7 +20,8 @@ import { appStore } from '#page/store/store.ts';
 import { getCurrentNamer } from '#page/store/texts.ts';
 import type { AppState, Branch } from '#page/store/types.ts';
 import { canonicalScenario } from '#scenario/format.ts';
-import { type ClassWhatIf, getItemName, type PlaylistItem } from '#scenario/library/playlist.ts';
+import { getLectureId } from '#scenario/library/item-ids.ts';
+import type { ClassWhatIf } from '#scenario/library/playlist.ts';
 import { MAX_OUTCOME_LENGTH, MAX_TITLE_LENGTH } from '#scenario/library/playlist-schema.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { runJob } from '#scheduler/run-job.ts';
@@ -29,12 +30,13 @@ import { getLectureName } from '../lecture-names.ts';
 import {
   addLecture,
   countWaitingWhatIfs,
-  createEntry,
-  createId,
+  findEntry,
   findSavedLecture,
+  findStoredVersion,
   getSavedLectures,
   type LectureEntry,
   type SavedLecture,
+  toSavedLecture,
   updateLecture,
 } from '../saved-lectures.ts';
 import { getLectureTexts } from '../texts/index.ts';
@@ -154,36 +156,22 @@ function findLeftStop(state: AppState, original: Branch): number {
   return toSceneStopIndex(scene, stopIndex ?? -1) + 1;
 }
 
-/**
- * Finds the lecture's entry for a presented item. The index alone cannot tell, since the lecture may have been edited
- * since its link was made.
- */
-function findEntry({ entries }: SavedLecture, { item, index }: PlaylistPosition): LectureEntry | undefined {
-  const getName = (each: PlaylistItem): string => each.slide?.title ?? getItemName(each);
-  const isPresented = (entry: LectureEntry | undefined): boolean =>
-    entry !== undefined && getName(entry.item) === getName(item);
-  return isPresented(entries[index]) ? entries[index] : entries.find(isPresented);
-}
-
-/** Returns the user's own lecture if that is being presented. Any other is stored as a borrowed one. */
+/** Returns the user's own lecture if that is being presented. Any other is stored as a borrowed one, with its IDs. */
 function findOrBorrow(position: PlaylistPosition, { linkOptions, language }: AppState): SavedLecture {
   const borrowedFrom = hash64(linkOptions.list ?? '');
-  const saved = getSavedLectures().find(
-    (lecture) =>
-      (lecture.id === position.id || lecture.borrowedFrom === borrowedFrom) &&
-      findEntry(lecture, position) !== undefined,
-  );
+  const known = [findStoredVersion(position), getSavedLectures().find((other) => other.borrowedFrom === borrowedFrom)];
+  const saved = known.find((other) => other !== undefined && findEntry(other, position, position.index) !== undefined);
   if (saved !== undefined) return saved;
 
-  const title = getLectureName(position, language);
-  const borrowed = { id: createId(), title, entries: position.list.map(createEntry), borrowedFrom };
+  const lecture = { ...position, id: getLectureId(position), title: getLectureName(position, language) };
+  const borrowed = { ...toSavedLecture(lecture), borrowedFrom };
   addLecture(borrowed);
   return borrowed;
 }
 
 function store(whatIf: ClassWhatIf, position: PlaylistPosition, state: AppState): void {
   const saved = findOrBorrow(position, state);
-  const key = findEntry(saved, position)?.key;
+  const key = findEntry(saved, position, position.index)?.key;
   const isSame = ({ stop, scenario }: ClassWhatIf): boolean =>
     stop === whatIf.stop && isDeepEqual(scenario, whatIf.scenario);
 

@@ -24,6 +24,20 @@ export const lectures = {
   summary: (scenes: number, slides: number, minutes: number) =>
     [...listItems(scenes, slides), `${minutes} min`].join(', '),
   received: (summary: string) => `Shared with you: ${summary}`,
+  version: {
+    open: (summary: string) => `Another version, from a file or a link: ${summary}`,
+    added: (time: string) => `Another version, added ${time}`,
+    inContents: 'This is another version of one of your lectures. “Teach” lists both.',
+  },
+  unreadable: (number: number) =>
+    `${count(number, 'item')} cannot be opened by this version of Raftlight, and ${number === 1 ? 'is' : 'are'} kept`,
+  backup: {
+    save: 'Save a backup',
+    short: 'Back up',
+    needed: 'The latest changes have no backup.',
+    why: 'This browser may erase your lectures. The latest changes to this one have no backup.',
+    saved: 'The backup has everything, also your speaker notes. Do not give it to students.',
+  },
   hasLostMoment: 'A stop has lost its moment',
   waiting: (number: number) => `${count(number, 'what-if')} from class to keep or discard`,
   review: 'Review',
