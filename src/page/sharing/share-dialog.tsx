@@ -99,33 +99,14 @@ function ShareForm({ isDocked }: { readonly isDocked: boolean }) {
   const view = inLanguage ? { language: appStore.getState().language } : {};
   const purpose = withSpeakerNotes ? 'speaker' : 'recipient';
   const { shareUrl, pending } = useShareUrl(view, purpose, reportProblem);
-  const isTooLarge = shareUrl?.tooLarge === true;
   const offersSpeakerNotes = useOffersSpeakerNotes();
-  const { copied, tooLong } = isPage ? labels.page : labels;
   const takesNotes = useAppState(canWriteDraft);
-  const noteCount = useSharedNoteCount();
-  const hasNotes = noteCount > 0;
 
   return (
     <div className="share-form" onFocusCapture={pauseRun}>
       {!isPage && <FeatureSlot at="aboveShareLink" />}
       {takesNotes && <NoteEditor isDocked={isDocked} />}
-      <StrandedNotes notes={shareUrl?.strandedNotes ?? []} />
-      <CopyField
-        label={labels.link}
-        pendingText={pending && (async () => getBestAddress((await pending).url))}
-        text={shareUrl === null ? labels.making : isTooLarge ? '' : getBestAddress(shareUrl.url)}
-        isReady={shareUrl !== null && !isTooLarge}
-        button={noteCount > 1 ? labels.notes.copy(noteCount) : labels.copy}
-        copied={hasNotes ? labels.notes.copied : copied}
-        onCopy={sendDraft}
-        onProblem={reportProblem}
-      >
-        {isTooLarge && <p className="window-note">{labels.tooLarge}</p>}
-        {shareUrl?.tooLong === true && !isTooLarge && (
-          <p className="window-note">{hasNotes ? labels.notes.tooLong : tooLong}</p>
-        )}
-      </CopyField>
+      <LinkField shareUrl={shareUrl} pending={pending} onProblem={reportProblem} />
       {isPage ? <PageLinkNote /> : <PlaylistNote />}
       {isLocalUrl(getPageBaseUrl().url) && (
         <p className="window-note">
@@ -146,6 +127,33 @@ function ShareForm({ isDocked }: { readonly isDocked: boolean }) {
         </ShareOption>
       )}
     </div>
+  );
+}
+
+/** The link and its button, with what its sender should know before copying it. */
+function LinkField({ shareUrl, pending, onProblem }: ShareUrlState & { readonly onProblem: ProblemHandler }) {
+  const labels = useTexts().dialogs.share;
+  const noteCount = useSharedNoteCount();
+  const withoutNotes = useRoute() === null ? labels : labels.page;
+  const { copied, tooLong } = noteCount > 0 ? labels.notes : withoutNotes;
+  if (shareUrl?.tooLarge === true) return <p className="window-note">{labels.tooLarge}</p>;
+
+  return (
+    <>
+      <StrandedNotes notes={shareUrl?.strandedNotes ?? []} />
+      <CopyField
+        label={labels.link}
+        pendingText={pending && (async () => getBestAddress((await pending).url))}
+        text={shareUrl === null ? labels.making : getBestAddress(shareUrl.url)}
+        isReady={shareUrl !== null}
+        button={noteCount > 1 ? labels.notes.copy(noteCount) : labels.copy}
+        copied={copied}
+        onCopy={sendDraft}
+        onProblem={onProblem}
+      >
+        {shareUrl?.tooLong === true && <p className="window-note">{tooLong}</p>}
+      </CopyField>
+    </>
   );
 }
 
@@ -282,7 +290,7 @@ interface ShareUrlState {
   /** Null until the first one has been built. */
   readonly shareUrl: ShareUrl | null;
   /** The URL that will replace this one, while it is being built. */
-  readonly pending?: Promise<ShareUrl>;
+  readonly pending?: Promise<ShareUrl> | undefined;
 }
 
 /** What a link depends on. A search goes on behind the dialog, and everything else can change beside the pane. */

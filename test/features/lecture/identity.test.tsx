@@ -118,7 +118,7 @@ it.each(sampleSeeds([1], 200))('keeps the tick of every item that is still there
     await changeBrowser();
     await editCopy(await open());
   };
-  const inputs = [
+  const inputs: (() => unknown)[] = [
     () => writeLectureTitle(`Week ${drawn}`),
     () => writeSlide(anyKey(), 'title', pick(['', 'Intor', 'Intro'])),
     () => writeSlide(anyKey(), 'markdown', pick(['', 'Why?'])),
@@ -200,7 +200,7 @@ const WAITING = {
   stop: 1,
   title: 'Waits',
   outcome: '',
-  scenario: { raftlight: 1 },
+  scenario: { raftlight: 1, servers: 3 },
   startStep: 0,
   endStep: 1,
 } as const;

@@ -151,7 +151,7 @@ it('leaves speaker notes and deleted comments out of a note’s run', async () =
   app().seekStep(timeline().steps);
   conversation.write('In the earlier text');
   const later = compileScript('servers: 3\nS2 wins\nS1 commits x=1 # Kept', defaultScenario);
-  app().amendRun((run) => withScriptVersion(run, later, String));
+  app().reviseRun((run) => withScriptVersion(run, later, String), 'push');
 
   for (const purpose of ['recipient', 'speaker', 'students', 'qrCode'] as const)
     expect(unpack((await conversation.share(purpose)).url), purpose).not.toMatch(/Oldtitle|Deleted|Whisper/);

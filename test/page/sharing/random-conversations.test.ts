@@ -38,7 +38,7 @@ it.each(sampleSeeds([1, 2], 300))('opens every note of conversation %i at its mo
     if (notes.length > 0) await conversation.click(pick(notes).text);
   };
   const crash = (): void => performActions({ do: 'crash', server: 1 + below(3) });
-  const changes = [
+  const changes: (() => unknown)[] = [
     crash,
     crash,
     clickAnyNote,
