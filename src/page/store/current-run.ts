@@ -51,6 +51,10 @@ export function getCurrentRun(state: RunState): CurrentRun {
   const root = ancestors.at(-1);
   if (spec.recorded !== undefined) return root === undefined ? plain('recording') : whatIf('recording', root);
 
+  // A reply to a reply leads back to the run that it answers, however the conversation began.
+  const replies = listLineage(state).filter(({ isReceived }) => isReceived);
+  if (replies.length > 1) return whatIf('free', at(ancestors, 0));
+
   const scene = ancestors.find(({ stops = [] }) => stops.length > 0);
   if (scene !== undefined) return whatIf('scene', scene);
   if (source.kind === 'task') return plain('task');

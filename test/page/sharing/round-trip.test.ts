@@ -87,10 +87,10 @@ const VALUES: Record<CarriedField, (state: AppState) => unknown> = {
   // A script with edited code opens in the debugger without stops.
   source: (state) => state.scriptDraft === null && state.scenario.code === undefined && hasStops(state),
   branchId: (state) => {
-    // Neither a comparison nor a cluster that was only set up has an original.
+    // Neither a comparison nor a cluster that was only set up has an original, unless a note brings that along.
     const { base, original } = getCurrentRun(state);
-    const isSetup = base === 'free' && getCurrentBranch(state).isSetup === true;
-    return original === null || isSetup || getComparedBranches(state) !== null
+    const mayLackIt = base === 'free' && (getCurrentBranch(state).isSetup === true || state.notes.length > 0);
+    return original === null || mayLackIt || getComparedBranches(state) !== null
       ? null
       : serializeActions(original.timeline.spec);
   },
