@@ -43,10 +43,26 @@ it.each(COURSE_PARTS)(
   },
 );
 
-it('counts the stored answers, tasks and rules, and no answer to another scene on the same subject', async () => {
+/** Returns the stored form of a right answer to each of a scene's questions. */
+function answerAll(scene: string): Record<string, boolean> {
+  const questions = LIBRARY.find(({ id }) => id === scene)?.questions ?? [];
+  return Object.fromEntries(questions.map((stopIndex) => [stopIndex, true]));
+}
+
+it('counts no scene as done for the answers to another one on its subject', async () => {
+  localStorage.setItem('raftlight.answers', JSON.stringify({ 'old-term-trap': answerAll('old-term-trap') }));
+  await renderRoute('learn');
+  expect(listDoneSteps()).toEqual([]);
+});
+
+it('counts the answers, tasks and rules that are already stored', async () => {
   localStorage.setItem(
     'raftlight.answers',
-    '{"same-log":{"2":false},"first-election":{"1":true},"one-vote-per-term":{"6":true}}',
+    JSON.stringify({
+      'same-log': { 2: false },
+      'first-election': { 1: true },
+      'shared-voter': answerAll('shared-voter'),
+    }),
   );
   localStorage.setItem('raftlight.tasks', '{"one-command":1,"new-leader":1,"two-leaders":1}');
   localStorage.setItem('raftlight.rules', '{"stepDown":"term > currentTerm"}');
@@ -56,6 +72,7 @@ it('counts the stored answers, tasks and rules, and no answer to another scene o
     step(kinds.task, chapters.order.task, results.done),
     step(kinds.scene, 'The first election', results.done),
     step(kinds.task, chapters.elections.task, results.done),
+    step(kinds.scene, 'Two candidates need the same voter', results.done),
     step(kinds.task, chapters.majorities.task, results.done),
     step(kinds.rule, chapters.twoLeaders.rule, results.done),
   ]);
