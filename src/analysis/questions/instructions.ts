@@ -135,8 +135,10 @@ export interface ActionArguments {
   restartOrHeal: { readonly servers: readonly ServerId[]; readonly mayRestart: boolean; readonly asMembers?: boolean };
   /** With `mustExist`, the key may be plain English, as in "reads the value", so some entry must have set it. */
   read: ByServer & MayHaveFate & { readonly key: string; readonly mustExist?: boolean };
-  /** The client sends its latest unconfirmed request to `server`. */
-  retry: ByServer & MayHaveFate;
+  /** The client sends its latest unconfirmed request to `server`. If that is not `entry`, it sends `entry` as a new one. */
+  retry: ByServer & MayHaveFate & { readonly entry?: EntryReference | undefined };
+  /** The client stops waiting for its latest request. */
+  timeOutClient: object;
   snapshot: ByServer;
   changeMembers: ByServer & {
     readonly other: ServerId;
@@ -174,8 +176,12 @@ export interface QuestionArguments {
   showVariable: WithOthers & { readonly variable: string };
   /** Reads the state machines of `servers`, or of all if that is empty. With `mustExist`, as in `read`. */
   showValue: { readonly servers: readonly ServerId[]; readonly key: string; readonly mustExist: boolean };
-  /** What the client was told about the entries, or else about its latest request. `asksIfAny` asks for yes or no. */
-  showAnswer: AboutEntries & { readonly asksIfAny: boolean };
+  /**
+   * What the client was told about the entries, or else about its latest request. With `read`, that is its latest read,
+   * of this key if there is one. `asks` wants a yes or a no.
+   */
+  showAnswer: AboutEntries & { readonly read?: { readonly key?: string }; readonly asks?: 'anyReply' | 'ranTwice' };
+  isLinearizable: object;
   /** A refusal gives the values of the `operands`. */
   expect: { readonly condition: Query; readonly operands: readonly Query[] };
   areLogsPossible: object;
@@ -217,5 +223,6 @@ export type PlannedInstruction =
   | Instruction<'settle' | 'pause' | 'resume' | 'loseDisk' | 'handOver' | 'changeMembers'>
   | Instruction<'voteAnyway' | 'refuseAnyway' | 'commitAnyway' | 'timeOutAnyway' | 'installAnyway' | 'set'>
   | Instruction<'replicate' | 'replicateAnyway' | 'sendSnapshot' | 'heartbeat' | 'arrive' | 'snapshot' | 'read'>
+  | Instruction<'retry' | 'timeOutClient'>
   | Instruction<'requestVotes' | 'vote' | 'refuse' | 'stepDown' | 'partition' | 'isolate' | 'cutOneWay' | 'setMembers'>
   | (Instruction<'campaign'> & { readonly stage: 'timeout' | 'candidate' });

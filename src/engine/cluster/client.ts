@@ -33,6 +33,7 @@ import {
   type FinishedOperation,
   isClientOrder,
   isRetryOrder,
+  isTimeOutOrder,
   KEEP_ALIVE_TIMER,
   MutableClient,
   type PendingCall,
@@ -77,6 +78,7 @@ export function stepClient(
   if (input.type === 'OrderReceived') {
     if (isClientOrder(input.order)) startOperation(turn, input.order);
     else if (isRetryOrder(input.order)) retryOnOrder(turn, input.order);
+    else if (isTimeOutOrder(input.order)) timeOutOnOrder(turn);
   } else if (input.type === 'TimerFired') {
     if (input.timer === KEEP_ALIVE_TIMER) handleKeepAliveTimer(turn);
     else handleDeadlines(turn);
@@ -247,13 +249,28 @@ function trackOrFinish(
  */
 function handleDeadlines(turn: ClientTurn): void {
   const { errand, pending } = turn.client;
-  if (errand !== null && errand.deadlineUs <= turn.nowUs) {
-    handleSessionRequestDeadline(turn, errand);
-    failQueueWithoutSession(turn, errand);
-  }
+  if (errand !== null && errand.deadlineUs <= turn.nowUs) expireSessionRequest(turn, errand);
   pending.forEach((call) => {
     if (call.deadlineUs <= turn.nowUs) retry(turn, call);
   });
+}
+
+function expireSessionRequest(turn: ClientTurn, errand: SessionRequest): void {
+  handleSessionRequestDeadline(turn, errand);
+  failQueueWithoutSession(turn, errand);
+}
+
+/** Whether the client waits for a reply to a command, or for the session without which it cannot send one. */
+export function isWaitingForReply({ pending, queued }: ClientMember): boolean {
+  return pending.first !== undefined || queued.length > 0;
+}
+
+/** Expires the attempt of the latest request. If that is still queued, it is the attempt to get a session. */
+function timeOutOnOrder(turn: ClientTurn): void {
+  const { pending, queued, errand } = turn.client;
+  const latest = [...pending].at(-1);
+  if (errand !== null && queued.length > 0) expireSessionRequest(turn, errand);
+  else if (latest !== undefined) retry(turn, latest);
 }
 
 function retry(turn: ClientTurn, late: PendingOperation): void {

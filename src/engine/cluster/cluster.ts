@@ -19,7 +19,7 @@ import {
   type SimReader,
   type SimSettings,
 } from '../simulation/types.ts';
-import { createClient, stepClient } from './client.ts';
+import { createClient, isWaitingForReply, stepClient } from './client.ts';
 import { stepForcedServer, withLastingOrders } from './forced-step.ts';
 import { createBlankDisk, createInitialWorld } from './initial-world.ts';
 import { findCurrentLeader } from './leader.ts';
@@ -43,6 +43,7 @@ import {
   isDecideOrder,
   isEditOrder,
   isRetryOrder,
+  isTimeOutOrder,
   type RetryOrder,
   type ServerContext,
   type ServerMember,
@@ -118,12 +119,17 @@ function codeProtocol(spec: ClusterSpec, code: ServerProgram): ClusterProtocol {
     },
     refuseOrder: (order, member) => {
       if (isRetryOrder(order)) return findRetryRefusal(member);
+      if (isTimeOutOrder(order)) return findTimeOutRefusal(member);
       const isCovered = isClientOrder(order)
         ? (order.read ?? 'log') === 'log'
         : isEditOrder(order) || (order.type === 'TakeSnapshot' && code.hasSnapshots);
       return isCovered ? null : 'notInEditedCode';
     },
   };
+}
+
+function findTimeOutRefusal(member: ClusterMember): IgnoredReason | null {
+  return member.kind === 'client' && isWaitingForReply(member) ? null : 'notWaiting';
 }
 
 function findRetryRefusal(member: ClusterMember): IgnoredReason | null {
@@ -226,6 +232,7 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
     resolveLeader: resolveLeaderPlaceholder,
     refuseOrder: (order, member) => {
       if (isRetryOrder(order)) return findRetryRefusal(member);
+      if (isTimeOutOrder(order)) return findTimeOutRefusal(member);
       return isDecideOrder(order) ? findDecideRefusal(order) : null;
     },
     shorten: shortenRequest,

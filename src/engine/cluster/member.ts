@@ -175,7 +175,8 @@ function toRaftInput(input: ClusterInput, { config }: ServerContext): Input | nu
     }
     case 'OrderReceived': {
       const { order } = input;
-      if (isClientOrder(order) || order.type === 'Retry' || order.type === 'Act') return null;
+      if (isClientOrder(order) || order.type === 'Retry' || order.type === 'TimeOut' || order.type === 'Act')
+        return null;
       if (isEditOrder(order) || isDecideOrder(order)) return null;
       return { type: 'OrderReceived', order, localUs };
     }

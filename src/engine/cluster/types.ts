@@ -307,8 +307,13 @@ export interface RetryOrder {
   readonly server: ServerId | null;
 }
 
+/** A user's instruction to a client to stop waiting for its latest attempt, as if its timeout had passed. */
+export interface TimeOutOrder {
+  readonly type: 'TimeOut';
+}
+
 /** A user's instruction to a client, a server or a small protocol process. */
-export type ClusterOrder = ClientOrder | RetryOrder | Order | ProcessOrder | EditOrder | DecideOrder;
+export type ClusterOrder = ClientOrder | RetryOrder | TimeOutOrder | Order | ProcessOrder | EditOrder | DecideOrder;
 
 /** Returns whether the order is a manual edit of a server's state, after which the run no longer follows Raft. */
 export function isEditOrder(order: ClusterOrder): order is EditOrder {
@@ -321,6 +326,10 @@ export function isDecideOrder(order: ClusterOrder): order is DecideOrder {
 
 export function isRetryOrder(order: ClusterOrder): order is RetryOrder {
   return !isClientOrder(order) && order.type === 'Retry';
+}
+
+export function isTimeOutOrder(order: ClusterOrder): order is TimeOutOrder {
+  return !isClientOrder(order) && order.type === 'TimeOut';
 }
 
 export function isClientOrder(order: ClusterOrder): order is ClientOrder {

@@ -27,6 +27,7 @@ export const IGNORED_REASONS = {
   entriesDiscarded: 'a leader cannot send entries that it has discarded',
   readWaits: 'a waiting read has no single decision; choose another read mode instead',
   decidedByStateMachine: 'the state machine decides this, not Raft; change the session settings instead',
+  notWaiting: 'it is not waiting for a reply',
   nothingToRetry: 'it has no unconfirmed request',
   noChange: 'nothing would change',
   sameClockRate: 'it runs at this rate already',

@@ -1,4 +1,4 @@
-import type { PanelQuestion } from '#analysis/preconditions/question.ts';
+import type { PanelQuestion, WhyNotQuestion } from '#analysis/preconditions/question.ts';
 import { joinLines } from '#base/escape-controls.ts';
 import { runToCompletion } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
@@ -27,11 +27,14 @@ import { isAboutExistingHosts } from '#scenario/links/link-screen.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
+import { traceCommand } from '#story/commands/history.ts';
 import { formatHostList } from '#texts/describe/events/event-context.ts';
+import { describeCommandOutcome } from '#texts/describe/story/command-history.ts';
 import { getNamerAt } from '#texts/host-namer.ts';
 import { mergeTexts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { CommitHistory } from '#timeline/commitments.ts';
+import { Timeline } from '#timeline/timeline.ts';
 import { describeFirstViolation } from './describe/first-violation.ts';
 import { describeWhyNotDetails } from './describe/outlook.ts';
 import { describePlan } from './describe/plan.ts';
@@ -43,7 +46,7 @@ import {
   getVisibleSubconditions,
   sortMissingFirst,
 } from './model/display.ts';
-import { createFinding, type WhyNotFinding } from './model/finding.ts';
+import { createFinding, findAskedRequest, type WhyNotFinding } from './model/finding.ts';
 import { WhyNotForecast } from './model/forecast.ts';
 import { answerWhyNotQuestion, createQuestionForLogIndex } from './model/why-not.ts';
 import { messages } from './texts/en/index.ts';
@@ -135,7 +138,8 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
   const outlook = new WhyNotForecast(spec, world, asked, { writesLines: name.script !== undefined });
   for (const _ of outlook.work) io.progress?.(words.outlook.searching(outlook.experiment?.trials ?? 0));
 
-  const finding = { ...createFinding(moment, answer), outlook };
+  const { request, reasons } = explainRequest(moment, asked, name);
+  const finding = { ...createFinding(moment, answer, request), outlook, reasons };
   io.out(`${args.json ? formatJson(finding, world, name) : formatText(finding, args.about !== null, name)}\n`);
   return ExitCode.ok;
 }
@@ -165,6 +169,32 @@ function playToMoment(
   return { moment: { spec, world, violations, committed: commitments.getActualCommitPoint(spec, world) }, applied };
 }
 
+interface ExplainedFinding extends WhyNotFinding {
+  /** Why the request that was asked about has ended as it has. The page shows its history instead. */
+  readonly reasons: readonly string[];
+}
+
+/** Plays the run once more as a timeline, from which a request's outcome is read. One that is too long for that has none. */
+function explainRequest(
+  { spec, world: { step } }: ObservedMoment,
+  question: WhyNotQuestion,
+  name: HostNamer,
+): Pick<ExplainedFinding, 'request' | 'reasons'> {
+  const timeline = Timeline.of(spec);
+  if (question.kind === 'answer') timeline.extendTo({ steps: step });
+
+  const request = timeline.steps < step ? null : findAskedRequest(timeline, step, question);
+  const hasFailed = request !== null && request.told.kind !== 'waiting' && request.told.kind !== 'result';
+  const history = hasFailed ? runToCompletion(traceCommand(timeline, request, step)) : null;
+  return { request, reasons: history === null ? [] : describeCommandOutcome(history, { timeline, name, texts }) };
+}
+
+function describeAnswer(finding: ExplainedFinding, name: HostNamer): string[] {
+  const sentences = describeWhyNotAnswer(finding, { name, texts });
+  // A violation comes before the request's outcome.
+  return sentences.toSpliced(finding.violations.length > 0 ? 2 : 1, 0, ...finding.reasons);
+}
+
 /** Answers whether an entry can be lost, or who can win an election. Only a link can ask these questions. */
 function answerProspect(
   moment: ObservedMoment,
@@ -183,7 +213,7 @@ function answerProspect(
   return violation === undefined ? sentences : [describeFirstViolation(violation, context), ...sentences];
 }
 
-function formatJson(finding: WhyNotFinding, { step, nowUs: atUs }: World, name: HostNamer): string {
+function formatJson(finding: ExplainedFinding, { step, nowUs: atUs }: World, name: HostNamer): string {
   const { causes = [], waiting = null, experiment = null, pastOutage = null } = finding.outlook ?? {};
   const report = describeExperiment(finding, { name, texts });
 
@@ -202,7 +232,7 @@ function formatJson(finding: WhyNotFinding, { step, nowUs: atUs }: World, name: 
   if (repairs.length === 0 && planned.length > 0)
     repairs.push({ text: describePlan(plan, { name, texts }), actions: planned });
 
-  const answer = describeWhyNotAnswer(finding, { name, texts });
+  const answer = describeAnswer(finding, name);
   const json = {
     step,
     atUs,
@@ -241,12 +271,12 @@ function printPlainAnswer(sentences: readonly string[], world: World, args: WhyA
   return ExitCode.ok;
 }
 
-function formatText(finding: WhyNotFinding, listsConditions: boolean, name: HostNamer): string {
+function formatText(finding: ExplainedFinding, listsConditions: boolean, name: HostNamer): string {
   const report = describeExperiment(finding, { name, texts });
   const unmet = sortMissingFirst(finding.conditions).filter(({ holds }) => !holds);
   const conditions = unmet.map((condition) => describeWithParts(condition, name));
 
-  const answer = describeWhyNotAnswer(finding, { name, texts });
+  const answer = describeAnswer(finding, name);
   const lines = describeWhyNotDetails(finding, answer, { name, texts });
   if (report !== null) lines.push(...formatReport(report));
   if (listsConditions && conditions.length > 0) lines.push(`${words.conditions}:`, ...formatConditions(conditions));

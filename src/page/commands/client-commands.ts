@@ -1,10 +1,12 @@
 import { weakMemoize } from '#base/memoize.ts';
 import { fail, type Result } from '#base/result.ts';
+import { isWaitingForReply } from '#engine/cluster/client.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { COMMAND_FORMS, expandCommandLabel, MAX_WORD_LENGTH, parseOperation } from '#engine/cluster/parse-command.ts';
-import type { ClusterAction, World } from '#engine/cluster/types.ts';
+import type { ClusterAction, ClusterOrder, World } from '#engine/cluster/types.ts';
+import { findUnconfirmedRequest } from '#engine/cluster/unconfirmed-request.ts';
 import { listClients } from '#engine/safety/history.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
@@ -15,6 +17,7 @@ import type { Texts } from '#texts/texts.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
 import { currentTimeline } from '../store/selectors.ts';
 import { appStore } from '../store/store.ts';
+import { openDialog } from '../store/view/open-dialog.ts';
 import type { Selection } from '../store/view/view-types.ts';
 import { createActionCommand } from './action-command.ts';
 
@@ -141,4 +144,54 @@ function waitForEarlierRequests(client: Address | null, server: Address | null):
   if (safeUs <= cursor.atUs) return;
   state.seekTime(safeUs);
   if (state.playing) state.play();
+}
+
+/** Reads the last written key, in each mode. Lease reads are available only if they are the cluster's default. */
+export function listReadCommands(context: CommandContext, client: Address | null, server: Address | null): UiCommand[] {
+  const { world, store, texts, why } = context;
+  const key = findLastWrittenKey(world) ?? 'x';
+  const { reads: defaultMode = 'log' } = store.scenario.raft ?? {};
+  const modes = ['log', defaultMode === 'lease' ? 'lease' : 'readIndex', 'local'] as const;
+
+  return modes.map((read) => {
+    const byDefault = { operation: { kind: 'get', key }, server } as const;
+    const order = read === defaultMode ? byDefault : { ...byDefault, read };
+    const actions: ClusterAction[] = client === null ? [] : [{ do: 'tell', address: client, order }];
+    return createActionCommand(context, `read.${read}`, texts.menus.readBy[read](key), actions, {
+      reasonIfNot: client === null ? why.noClient : null,
+    });
+  });
+}
+
+export function openAllRequests(): void {
+  appStore.getState().pause();
+  openDialog({ kind: 'requests' });
+}
+
+/** The commands of a client's card. */
+export function listClientCommands(address: Address, context: CommandContext): readonly UiCommand[] {
+  const { world, texts, item, why } = context;
+  const client = listClients(world.hosts).find((other) => other.address === address);
+  if (client === undefined) return [];
+
+  const createOrderCommand = (id: 'timeOutClient' | 'retryRequest', order: ClusterOrder, reasonIfNot: string | null) =>
+    createActionCommand(context, id, texts.menus[id], [{ do: 'tell', address, order }], {
+      reasonIfNot,
+      contextMenu: 'compact',
+    });
+  const canRetry = findUnconfirmedRequest(client) !== null;
+  const reads = listReadCommands(context, address, pickLeader(world, null));
+
+  return [
+    item('sendCommand', () => openDialog({ kind: 'command', client: address, server: null }), {
+      contextMenu: 'compact',
+    }),
+    createOrderCommand('timeOutClient', { type: 'TimeOut' }, isWaitingForReply(client) ? null : why.notWaiting),
+    createOrderCommand('retryRequest', { type: 'Retry', server: null }, canRetry ? null : why.nothingToRetry),
+    ...reads.map((read): UiCommand => ({ ...read, contextMenu: 'compact', group: 'readModes' })),
+    item('showRequests', openAllRequests, {
+      contextMenu: 'compact',
+      reasonIfNot: client.requestCount === 0 ? why.nothingSent : null,
+    }),
+  ];
 }

@@ -23,6 +23,7 @@ import type { MenuTarget } from '../store/view/view-types.ts';
 import { performActions } from './action-command.ts';
 import { createHealAllCommand } from './bar-commands.ts';
 import { listActionMenuCommands } from './bar-menu-commands.ts';
+import { listClientCommands } from './client-commands.ts';
 import { listEventCommands } from './event-commands.ts';
 import { listImproviseCommands } from './improvise-commands.ts';
 import { listMessageCommands } from './message-commands.ts';
@@ -73,7 +74,7 @@ function targetCommands(
       return host === undefined ? [] : listServerCommands(host, context);
     }
     case 'client':
-      return clientCommands(target.id, context);
+      return listClientCommands(target.id, context);
     case 'link':
       return linkCommands(target.from, target.to, context);
     case 'message':
@@ -128,10 +129,6 @@ function speedCommands({ store, texts }: CommandContext): readonly UiCommand[] {
     const isChosen = speed === getFixedSpeed(store);
     return createCommand(`speed.${speed ?? 'automatic'}`, label, () => store.setSpeed(speed), { isChosen });
   });
-}
-
-function clientCommands(client: Address, { item }: CommandContext): readonly UiCommand[] {
-  return [item('sendCommand', () => openDialog({ kind: 'command', client, server: null }), { contextMenu: 'compact' })];
 }
 
 function linkCommands(a: Address, b: Address, context: CommandContext): readonly UiCommand[] {

@@ -26,7 +26,14 @@ import { currentTimeline } from '../store/selectors.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
 import { createActionCommand, performActions } from './action-command.ts';
 import { listProcessCommands } from './bar-commands.ts';
-import { createSendCommand, findLastWrittenKey, listLeaders, pickClient, suggestOperation } from './client-commands.ts';
+import {
+  createSendCommand,
+  findLastWrittenKey,
+  listLeaders,
+  listReadCommands,
+  pickClient,
+  suggestOperation,
+} from './client-commands.ts';
 import { findLink, isLinkCut, listClientAddresses, listServerAddresses } from './topology.ts';
 
 /** Returns the actions that cut or heal the given directed links, skipping those already in that state. */
@@ -172,22 +179,10 @@ export function createSnapshotCommand(host: ClusterHost, context: CommandContext
   });
 }
 
-/** Reads the last written key at a server. Lease reads are available only if they are the cluster's default. */
 function readCommands({ address: server }: ClusterHost, context: CommandContext): readonly UiCommand[] {
-  const { world, store, texts, item, why } = context;
-  const address = pickClient(world);
+  const { world, item } = context;
   const key = findLastWrittenKey(world) ?? 'x';
-  const { reads: defaultMode = 'log' } = store.scenario.raft ?? {};
-  const modes = ['log', defaultMode === 'lease' ? 'lease' : 'readIndex', 'local'] as const;
-
-  const reads = modes.map((read) => {
-    const byDefault = { operation: { kind: 'get', key }, server } as const;
-    const order = read === defaultMode ? byDefault : { ...byDefault, read };
-    const actions: ClusterAction[] = address === null ? [] : [{ do: 'tell', address, order }];
-    return createActionCommand(context, `read.${read}`, texts.menus.readBy[read](key), actions, {
-      reasonIfNot: address === null ? why.noClient : null,
-    });
-  });
+  const reads = listReadCommands(context, pickClient(world), server);
   const open = (): void => openDialog({ kind: 'command', client: 'further', server, written: `get ${key}` });
   return [...reads, item('readFromOtherClient', open)];
 }

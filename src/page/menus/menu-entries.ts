@@ -15,8 +15,11 @@ export type MenuEntry = (UiCommand | Submenu) & { readonly heading?: string };
 /** Id of the "more" entry that expands a compact menu to the full one. */
 export const FULL_MENU_ENTRY_ID = 'full';
 const MAX_COMPACT_ENTRIES = 5;
-/** A server has four faults and one way to steer it. An arrival can be changed in five ways, and its command in two. */
-const MAX_COMPACT_ENTRIES_BY_KIND: Partial<Record<MenuTarget['kind'], number>> = { server: 6, event: 8 };
+/**
+ * A server has four faults and one way to steer it, and a client five things to do. An arrival can be changed in five
+ * ways, and its command in two.
+ */
+const MAX_COMPACT_ENTRIES_BY_KIND: Partial<Record<MenuTarget['kind'], number>> = { server: 6, client: 6, event: 8 };
 
 interface MenuOptions {
   readonly isSmall?: boolean;

@@ -3,7 +3,7 @@ import { useCallback, useState } from 'react';
 import type { Job } from '#base/job.ts';
 import { findServingStep, listDecidingRows } from '#story/commands/deciding-rows.ts';
 import { type CommandHistory, type CommandRow, type CommandSubject, traceCommand } from '#story/commands/history.ts';
-import { findRequestOutcome, type RequestOutcome } from '#story/commands/outcome.ts';
+import { findRequestOutcome } from '#story/commands/outcome.ts';
 import { nameOperation } from '#texts/describe/phrases.ts';
 import { describeCommandOutcome, describeCommandRow } from '#texts/describe/story/command-history.ts';
 import type { StoryTextContext } from '#texts/describe/story/context.ts';
@@ -22,9 +22,8 @@ import { useFeatureTexts, useTextContext } from '../store/texts.ts';
 import { jumpToStep } from '../store/view/view-actions.ts';
 import { getRequestTexts } from './texts/index.ts';
 
-/** A command's history with its outcome, and the few of its rows that decided that. */
+/** A command's history and the few of its rows that decided its outcome. */
 interface ExplainedHistory extends CommandHistory {
-  readonly outcome: RequestOutcome;
   readonly decidingRows: readonly CommandRow[];
 }
 
@@ -39,9 +38,8 @@ export function useCommandHistory(subject: CommandSubject): HistoryState {
   const trace = useCallback(
     function* (): Job<HistoryState> {
       const history = yield* traceCommand(timeline, subject, step);
-      const outcome = history && findRequestOutcome(timeline, history.command.sentStep, step);
-      if (history === null || outcome === null) return 'notSent';
-      return { ...history, outcome, decidingRows: yield* listDecidingRows(timeline, history, outcome) };
+      if (history === null) return 'notSent';
+      return { ...history, decidingRows: yield* listDecidingRows(timeline, history) };
     },
     [timeline, subject, step],
   );
@@ -74,7 +72,8 @@ function describeOutcome(history: ExplainedHistory, context: StoryTextContext): 
   const sentences = [belief];
 
   const hasRead = outcome.fact.kind === 'read';
-  if (hasRead || outcome.harm !== null) sentences.push(fact);
+  const hasFailed = outcome.fact.kind === 'committed' && outcome.fact.failure !== null;
+  if (hasRead || hasFailed || outcome.harm !== null) sentences.push(fact);
   if (!hasRead) sentences.push(...describeCommandOutcome(history, context));
 
   const staleRead = timeline.staleReads.find(({ step }) => step === outcome.finished?.finishedStep);
@@ -123,7 +122,7 @@ export function CommandHistoryView({ history }: { readonly history: ExplainedHis
       </p>
       {(showsAll ? allRows : decidingRows).map((row) => (
         <HistoryLink key={row.step} step={row.step} role="link">
-          {describeCommandRow(row, context)}
+          {row.decision === undefined ? describeCommandRow(row, context) : <b>▼ {describeCommandRow(row, context)}</b>}
         </HistoryLink>
       ))}
       <div className="history-actions">

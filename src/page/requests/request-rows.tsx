@@ -2,19 +2,13 @@ import { memo } from 'react';
 import type { RequestInput } from '#picture/requests/request-row.ts';
 import { drawRequests } from '#picture/requests/request-table.ts';
 import { SvgMarks } from '#picture/svg/drawing.tsx';
+import { openAllRequests } from '../commands/client-commands.ts';
 import { ariaRoleProps } from '../input/pointing.ts';
-import { appStore } from '../store/store.ts';
-import { openDialog } from '../store/view/open-dialog.ts';
 import { DrawnButton, RequestButton } from './request-button.tsx';
 
 interface Props extends RequestInput {
   readonly width: number;
   readonly limit: number;
-}
-
-export function openAllRequests(): void {
-  appStore.getState().pause();
-  openDialog({ kind: 'requests' });
 }
 
 /** The requests below the logs. They are part of the table's drawing. */

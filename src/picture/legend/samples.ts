@@ -23,7 +23,7 @@ import type { MarkKind } from '../marks/meaning.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
 import { DEFAULT_MESSAGE_APPEARANCE, type MessageAppearance } from '../messages/message-appearance.ts';
 import { drawMessageGlyph, drawMessagePointer, type MessagePointerKind } from '../messages/message-glyph.ts';
-import { drawChip, drawErasureCross, drawMissedJoin, drawRunDot } from '../requests/row-marks.ts';
+import { drawChip, drawDecisionPointer, drawErasureCross, drawMissedJoin, drawRunDot } from '../requests/row-marks.ts';
 import { type BarKind, getBarStyle } from '../space-time/bar-style.ts';
 import { LINE_STYLES } from '../space-time/diagram.ts';
 import {
@@ -182,6 +182,7 @@ export const SAMPLES_BY_SECTION = {
     inFact: word('stale', { ink: 'violation' }),
     answered: requestInterval({}),
     uncertain: requestInterval({ dash: [3, 3] }),
+    requestDecided: [...requestInterval({}), drawDecisionPointer(ORIGIN)],
     requestRun: [...requestInterval({}), drawRunDot(ORIGIN, `edge-${TERM}`)],
     requestErased: [drawErasureCross(ORIGIN, 'text')],
     missedWrite: [drawMissedJoin({ x: -14, y: -16 }, { x: 14, y: 14 })],

@@ -1,4 +1,5 @@
 import type { Address } from '#engine/simulation/types.ts';
+import { findWriteDecision } from '#story/commands/decision.ts';
 import type { RequestOutcome } from '#story/commands/outcome.ts';
 import {
   describeAnswer,
@@ -46,6 +47,8 @@ interface RequestInterval {
   readonly isCertain: boolean;
   readonly runsUs: readonly number[];
   readonly erasedUs: number | null;
+  /** The time of the event that decided a write. */
+  readonly decidedUs: number | null;
   /** For a stale read, the `sentStep` of the request that it missed. */
   readonly missedStep: number | null;
 }
@@ -85,6 +88,7 @@ export function toRequestRow(outcome: RequestOutcome, input: RequestInput): Requ
       isCertain,
       runsUs: [],
       erasedUs: null,
+      decidedUs: null,
       missedStep: null,
     },
   };
@@ -98,6 +102,7 @@ export function toRequestRow(outcome: RequestOutcome, input: RequestInput): Requ
 
   const isAsTold = harm === null && told.kind === 'result' && (fact.kind === 'committed' || fact.kind === 'read');
   const factTone = getFactTone(outcome, isAsTold);
+  const decision = findWriteDecision(timeline, outcome, step);
   const isYoung =
     told.kind === 'waiting' && toUs(step) - toUs(sentStep) <= ROUTINE_HEARTBEATS * timeline.spec.heartbeatUs;
   return {
@@ -113,6 +118,7 @@ export function toRequestRow(outcome: RequestOutcome, input: RequestInput): Requ
       ...believed.interval,
       runsUs: runSteps.map(toUs),
       erasedUs: 'step' in fact ? toUs(fact.step) : null,
+      decidedUs: decision && toUs(decision.step),
       missedStep: harm?.kind === 'stale' ? (harm.missed?.sentStep ?? null) : null,
     },
   };

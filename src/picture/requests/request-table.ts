@@ -192,6 +192,7 @@ function createAxis(rows: readonly RequestRow[], left: number, right: number, in
       interval.fromUs,
       interval.untilUs,
       interval.erasedUs ?? interval.fromUs,
+      interval.decidedUs ?? interval.fromUs,
       ...interval.runsUs,
     ])
     .map(toAxis);

@@ -90,7 +90,10 @@ export interface IntervalAxis {
   readonly right: number;
 }
 
-/** Draws the time from sending to the answer, with a dot for each run and a cross where the last copy was removed. */
+/**
+ * Draws the time from sending to the answer, with a pointer at the event that decided a write, a dot for each run and a
+ * cross where the last copy was removed.
+ */
 export function drawInterval({ interval, entry, factTone }: RequestRow, axis: IntervalAxis, y: number): FigureMark[] {
   const { toX, left, right } = axis;
   const isInside = (x: number): boolean => x >= left - 0.5 && x <= right + 0.5;
@@ -115,6 +118,9 @@ export function drawInterval({ interval, entry, factTone }: RequestRow, axis: In
     maxX = x - 2 * DOT_RADIUS - 2;
   }
 
+  const decidedX = interval.decidedUs === null ? -Infinity : toX(interval.decidedUs);
+  if (isInside(decidedX)) marks.push(drawDecisionPointer({ x: decidedX, y }));
+
   const erasedX = interval.erasedUs === null ? -Infinity : toX(interval.erasedUs);
   // A cross on the line's end would hide it.
   const clearX = Math.abs(erasedX - until) < 8 ? until + 8 : erasedX;
@@ -124,6 +130,12 @@ export function drawInterval({ interval, entry, factTone }: RequestRow, axis: In
 
 export function drawRunDot(point: Point, fill: ColourToken): FigureMark {
   return { kind: 'circle', ...point, radius: DOT_RADIUS, fill, meaning: { kind: 'requestRun' } };
+}
+
+/** It stands above the line, because a run or an erasure often follows within a pixel. */
+export function drawDecisionPointer(point: Point): FigureMark {
+  const triangle: FigureMark = { kind: 'path', d: 'M-3.5 -9H3.5L0 -3.5Z', fill: 'text' };
+  return groupAt(point, [triangle], { meaning: { kind: 'requestDecided' } });
 }
 
 export function drawErasureCross(point: Point, stroke: ColourToken): FigureMark {

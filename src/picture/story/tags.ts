@@ -54,7 +54,7 @@ function getActionLabel(step: StoryStep, { texts: { actions, story } }: StoryTex
   if (!isUserAction(step) || step.transit !== null || findFact(step, 'ActionIgnored') !== undefined) return null;
   if (action.do !== 'tell') return actions[action.do].label;
   const { order } = action;
-  if (isClientOrder(order) || order.type === 'Retry') return null;
+  if (isClientOrder(order) || order.type === 'Retry' || order.type === 'TimeOut') return null;
   if (order.type === 'Act') return order.what;
   return order.type === 'Decide' ? actions.decide.label : story.tags[order.type === 'Edit' ? 'edit' : order.type];
 }

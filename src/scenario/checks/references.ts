@@ -93,6 +93,7 @@ const PROTOCOL_SPECIFIC_ACTIONS: readonly string[] = [
   'decide',
   'submit',
   'retry',
+  'timeOut',
   'snapshot',
   'transfer',
   'join',

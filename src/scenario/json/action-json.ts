@@ -151,6 +151,8 @@ function actionsFromJson(json: ScheduledActionJson): readonly ClusterAction[] {
       const server = json.server === undefined ? null : parseAddressOrThrow(json.server);
       return orderAction(json.client, { type: 'Retry', server });
     }
+    case 'timeOut':
+      return orderAction(json.client, { type: 'TimeOut' });
     case 'takeTimer':
       return [{ do: 'takeTimer', server: parseAddressOrThrow(json.host), timer: TIMER_NAMES.indexOf(json.timer) }];
     case 'decide': {
@@ -266,6 +268,8 @@ export function orderToJson(order: ClusterOrder): { readonly do: string; readonl
       return { do: 'edit', ...editToJson(order.edit) };
     case 'Retry':
       return order.server === null ? { do: 'retry' } : { do: 'retry', server: formatAddress(order.server) };
+    case 'TimeOut':
+      return { do: 'timeOut' };
     case 'TakeSnapshot':
       return { do: 'snapshot' };
     case 'Act':

@@ -49,6 +49,7 @@ const FIRST_WORDS = [
   'partition',
   'shorten',
   'remove',
+  'retry',
   ...MESSAGE_ACTIONS,
   ...COMMANDS,
 ];
@@ -67,6 +68,15 @@ const FORMS: readonly (readonly [string, FormParser])[] = [
     `${word.replace('-', ' ?')} ${SERVER}`,
     ([server]) => ({ ...action, server: normalizeName(server) }),
   ]),
+  ['time ?out (c\\d)', ([client]) => ({ do: 'timeOut', client: normalizeName(client) })],
+  [
+    `retry (c\\d)(?: at ${SERVER})?`,
+    ([client, server]) => ({
+      do: 'retry',
+      client: normalizeName(client),
+      ...(server && { server: normalizeName(server) }),
+    }),
+  ],
   [
     `(?:cut ?off|partition) ${SERVERS}`,
     ([some], servers) => {

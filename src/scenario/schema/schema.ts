@@ -454,6 +454,8 @@ const action = taggedUnionSchema(
     },
     /** Sends the client's latest unconfirmed request again. Without `server`, it asks a random other one. */
     retry: { client: clientRefSchema, server: optionalSchema(serverOrLeaderSchema) },
+    /** Expires the client's latest pending attempt. The client retries if `clientRetries` allows it. */
+    timeOut: { client: clientRefSchema },
     /**
      * The `take` actions choose the next step manually. `host` is a server or a client; `write` is the ordinal of a
      * write on the server's disk.

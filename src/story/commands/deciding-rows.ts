@@ -4,7 +4,7 @@ import type { StoryFact } from '../facts/types.ts';
 import { type CommandHistory, type CommandRow, traceCommand } from './history.ts';
 import type { RequestOutcome } from './outcome.ts';
 
-const MAX_DECIDING_ROWS = 5;
+const MAX_DECIDING_ROWS = 6;
 
 /** What a line contributes to an outcome, the most important first. Of each part, one line is told. */
 const PARTS = [
@@ -40,9 +40,6 @@ function findPart(fact: StoryFact, { runSteps, fact: outcome }: RequestOutcome):
       return 'effect';
     case 'commits':
       return runSteps.includes(step) || outcome.kind === 'skipped' ? 'effect' : 'rivalCommit';
-    case 'stores':
-      // Until a leader has counted them, the copies are the commit.
-      return outcome.kind === 'committed' && !outcome.isKnown ? 'effect' : null;
     case 'event':
       return 'skip';
     case 'appends':
@@ -71,12 +68,11 @@ function findPart(fact: StoryFact, { runSteps, fact: outcome }: RequestOutcome):
 }
 
 /** Reduces a history to the few lines that decided its outcome. A stale read also gets the answer that it missed. */
-export function* listDecidingRows(
-  timeline: Timeline,
-  { rows }: CommandHistory,
-  outcome: RequestOutcome,
-): Job<CommandRow[]> {
-  const chosen = new Set<CommandRow>();
+export function* listDecidingRows(timeline: Timeline, { rows, outcome }: CommandHistory): Job<CommandRow[]> {
+  const chosen = new Set(rows.filter(({ decision }) => decision !== undefined));
+  // A command that ran twice shows each run.
+  if (outcome.harm?.kind === 'ranTwice')
+    for (const row of rows) if (outcome.runSteps.includes(row.step)) chosen.add(row);
 
   const missed = outcome.harm?.kind === 'stale' ? outcome.harm.missed : null;
   if (missed !== null && missed.finished !== null) {

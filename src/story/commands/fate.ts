@@ -11,7 +11,7 @@ import { hasUnchangedRules } from '#engine/cluster/run-traits.ts';
 import { type ClusterPlacedAction, isRetryOrder, type World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
-import type { RequestTag } from '#raft/command.ts';
+import type { Command, RequestTag } from '#raft/command.ts';
 import type { Server } from '#raft/server.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -26,9 +26,9 @@ interface Fates {
   committed: { indexes: readonly number[]; isKnown: boolean; isErased: boolean };
   /**
    * `rival` is committed at the entry's `index`, or before it with a newer term. That `isFinal` if Raft's guarantees
-   * hold, and the command cannot be appended again.
+   * hold, and no attempt remains that could append the command again.
    */
-  replaced: { index: number; rival: EntryCopies; isFinal: boolean };
+  replaced: { index: number; rival: EntryCopies; rivalCommand: Command | undefined; isFinal: boolean };
   stored: { index: number; holders: readonly Address[] };
   erased: object;
   unappended: object;
@@ -43,7 +43,11 @@ export function areCommitsFinal({ spec, violations, tamperingActions }: Timeline
 }
 
 /** Whether the client may still send the command, or one of its requests may still arrive. */
-export function mayBeAppended({ spec }: Timeline, { command, finished }: CommandRecord, world: World): boolean {
+export function mayBeAppended(
+  { spec }: Timeline,
+  { command, finished }: Pick<CommandRecord, 'command' | 'finished'>,
+  world: World,
+): boolean {
   if (finished === null || isRequestInFlight(command, world)) return true;
 
   // A client that has given up may still be told to retry.
@@ -90,7 +94,8 @@ export function judgeCommand(timeline: Timeline, record: CommandRecord, step: nu
   const entry = entries[position];
   if (rival === undefined || rival === null || entry === undefined) return { kind: 'erased' };
   const isFinal = isRaft && !rivals.includes(null) && !mayBeAppended(timeline, record, world);
-  return { kind: 'replaced', index: entry.index, rival, isFinal };
+  const rivalCommand = known.committed?.log.entryAt(rival.index)?.command;
+  return { kind: 'replaced', index: entry.index, rival, rivalCommand, isFinal };
 }
 
 export function listHolders({ hosts }: World, entry: CommandEntry): Address[] {

@@ -12,6 +12,7 @@ import { listUnmergedRowFacts } from '../facts/row-facts.ts';
 import type { StoryFact } from '../facts/types.ts';
 import { BLOCK_STEPS, findStoryStep, listStoryRows, type StoryRow } from '../rows.ts';
 import { type EntrySpan, getCarriedEntries, getReceived, type StoryStep } from '../story-step.ts';
+import { findWriteDecision, type WriteDecision } from './decision.ts';
 import {
   areCommitsFinal,
   type CommandFate,
@@ -21,6 +22,7 @@ import {
   mayBeAppended,
 } from './fate.ts';
 import type { CommandObstacle } from './obstacles.ts';
+import { findRequestOutcome, type RequestOutcome } from './outcome.ts';
 import { type CommandEntry, CommandTracker, holdsEntry, type SentCommand } from './tracker.ts';
 
 /*
@@ -45,8 +47,10 @@ export type CommandSubject = { readonly sentStep: number } | EntryId;
 export interface CommandRow {
   /** The event whose time the line shows, and that it leads to. It is the last step of the facts. */
   readonly step: number;
-  /** Never empty. */
+  /** Empty only if the line has a decision. */
   readonly facts: readonly StoryFact[];
+  /** Set on the line of the event that decided a write. */
+  readonly decision?: WriteDecision;
 }
 
 /** All that has happened to a command up to a step. It depends on no later step. */
@@ -55,6 +59,8 @@ export interface CommandHistory {
   readonly command: SentCommand;
   /** In strictly ascending order of their steps. */
   readonly rows: readonly CommandRow[];
+  /** What its client was told by the last step, and what has happened in fact. */
+  readonly outcome: RequestOutcome;
   /** What has become of the command by the last step. It is judged from the tracker's record, not from the rows. */
   readonly fate: CommandFate;
   /**
@@ -75,7 +81,8 @@ export function* traceCommand(
 ): Job<CommandHistory | null> {
   const sentStep = 'sentStep' in subject ? subject.sentStep : yield* findSentStep(timeline, subject, lastStep);
   const command = sentStep === null || sentStep > lastStep ? null : readSentCommand(timeline, sentStep);
-  if (command === null) return null;
+  const outcome = command && findRequestOutcome(timeline, command.sentStep, lastStep);
+  if (command === null || outcome === null) return null;
 
   const tracker = new CommandTracker(timeline, command);
   const followed = yield* followCommand(timeline, tracker, lastStep);
@@ -86,13 +93,15 @@ export function* traceCommand(
   // The outcome names the rival and the current obstacle, so the lines must show where those came from.
   const rivalStep = findRivalCommitStep(timeline, fate, lastStep);
   if (rivalStep !== null) tracker.contextSteps.add(rivalStep);
+  const decision = findWriteDecision(timeline, outcome, lastStep);
+  if (decision?.kind === 'ruledOut') tracker.contextSteps.add(decision.step);
   if (current !== null) tracker.addFaultSteps(current, lastStep);
   const context = yield* listContextFacts(timeline, tracker, followed, lastStep);
 
   const isAnswered = tracker.finished?.outcome === 'ok';
   const past = tracker.pastObstacles.filter(({ kind }) => !hasSucceeded || (kind === 'replyLost' && !isAnswered));
   const obstacles = (current === null ? past : [current]).map((each) => ({ ...each, isCurrent: each === current }));
-  return { command, rows: groupIntoLines([...followed, ...context]), fate, obstacles };
+  return { command, rows: groupIntoLines([...followed, ...context], decision), outcome, fate, obstacles };
 }
 
 /** Goes from an entry to the request that a leader appended it for, and from that to the client's order. */
@@ -212,11 +221,12 @@ function getStep({ steps }: StoryFact): number {
 
 /**
  * Makes a line of each event. Consecutive events share one only if they read alike and happen at the same instant, as
- * when several followers store an entry at once.
+ * when several followers store an entry at once. The event that decided a write always has a line of its own.
  */
-function groupIntoLines(facts: readonly StoryFact[]): CommandRow[] {
+function groupIntoLines(facts: readonly StoryFact[], decision: WriteDecision | null): CommandRow[] {
   // The sort is stable, so the facts of one step stay in the order of its handler.
-  const sorted = [...facts].sort((a, b) => getStep(a) - getStep(b));
+  const isDeciding = (fact: StoryFact): boolean => getStep(fact) === decision?.step;
+  const sorted = facts.filter((fact) => !isDeciding(fact)).sort((a, b) => getStep(a) - getStep(b));
   const lines: CommandRow[] = [];
 
   for (const group of groupBy(sorted, getStep)) {
@@ -226,11 +236,15 @@ function groupIntoLines(facts: readonly StoryFact[]): CommandRow[] {
 
     const previous = lines.at(-1)?.facts ?? [];
     const merged = mergeFacts([...previous, ...event]);
-    const continuesLine = previous[0]?.steps[0].atUs === atUs && merged.length === previous.length;
+    const spansDecision = decision !== null && (lines.at(-1)?.step ?? step) < decision.step && decision.step < step;
+    const continuesLine = previous[0]?.steps[0].atUs === atUs && merged.length === previous.length && !spansDecision;
     if (continuesLine) lines.pop();
     lines.push({ step, facts: continuesLine ? merged : event });
   }
-  return lines;
+  if (decision === null) return lines;
+
+  const deciding = groupBy(facts.filter(isDeciding), getContentKey).map(([fact]) => fact);
+  return [...lines, { step: decision.step, facts: deciding, decision }].sort((a, b) => a.step - b.step);
 }
 
 /**

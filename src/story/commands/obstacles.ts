@@ -13,6 +13,8 @@ interface Obstacles {
   /** `cutOff` are the voters behind a cut, and `stopped` the others that cannot reply. */
   noMajority: { cutOff: readonly Address[]; stopped: readonly Address[]; isPartition: boolean };
   crashed: object;
+  /** The leader stepped down while a read waited there. */
+  steppedDown: object;
   frozen: object;
   /** The leader's own disk has stalled, and it sends an entry only after it has written it. */
   diskHangs: object;

@@ -5,12 +5,15 @@ import type { TaggedUnion } from '#base/variants.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { CommandResult } from '#engine/cluster/sessions.ts';
 import type { FinishedOperation, World } from '#engine/cluster/types.ts';
-import type { AppliedEntry } from '#engine/safety/facts/facts.ts';
+import type { AppliedEntry, RequestFacts } from '#engine/safety/facts/facts.ts';
+import type { KeyVersion } from '#engine/safety/facts/replay.ts';
 import type { AppendedRequest } from '#engine/safety/facts/settings.ts';
+import { listClients } from '#engine/safety/history.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
-import type { Command } from '#raft/command.ts';
+import type { Command, Operation } from '#raft/command.ts';
+import { votersOf } from '#raft/configuration.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import {
   type ClientCall,
@@ -20,7 +23,7 @@ import {
   listEndedCalls,
   listWaitingCalls,
 } from './calls.ts';
-import { areCommitsFinal, isRequestInFlight, judgeCommand, listHolders } from './fate.ts';
+import { isRequestInFlight, judgeCommand, listHolders } from './fate.ts';
 import { isFalseFailure } from './harms.ts';
 import { type CommandEntry, holdsEntry, isMessageOf } from './tracker.ts';
 
@@ -54,12 +57,14 @@ interface Answers {
 export type RequestFact = TaggedUnion<'kind', Facts>;
 
 interface Facts {
+  /** The client has no session, and so has not sent it. Without `isWaiting`, it has given up. */
+  unsent: { isWaiting: boolean };
   /** No log has had it. `isInFlight` if the request is on its way to a server. */
   unappended: { isInFlight: boolean };
-  /** `isDoomed` if a committed entry rules it out. */
+  /** The counts are of voters. `isDoomed` if a committed entry rules it out, and no attempt remains. */
   stored: { holders: number; servers: number; isDoomed: boolean };
-  /** Without `isKnown`, a majority has it and no commitIndex says so yet. */
-  committed: { isKnown: boolean };
+  /** Without `isKnown`, a majority has it and no commitIndex says so yet. With `failure`, it ran and changed nothing. */
+  committed: { isKnown: boolean; failure: CommandFailure | null };
   /** It is committed, but the state machine has refused to run it, because its session had expired. */
   skipped: object;
   /** `step` has removed its last copy. `rival` is the command that took its index there, if one did. */
@@ -71,15 +76,17 @@ interface Facts {
   /** A read that bypasses the log waits at `server`, or has left it as a reply. */
   readHeld: { server: Address };
   readAnswered: { server: Address };
-  /** Such a read that no server is working on. */
-  unread: object;
+  /** Such a read that no server is working on. With `isWaiting`, its client may still get an answer. */
+  unread: { isWaiting: boolean };
 }
+
+type CommandFailure = 'compareFailed' | 'notANumber';
 
 type RequestHarm = TaggedUnion<'kind', Harms>;
 
 interface Harms {
-  /** `missed` had ended before the read was sent, and showed a newer value. */
-  stale: { missed: ClientCall | null };
+  /** `missed` had ended before the read was sent, and showed a newer value: that of `write`, if it is known. */
+  stale: { missed: ClientCall | null; write: Operation | null };
   ranTwice: object;
   /** The client has a result for a write that no log has any more. */
   lost: object;
@@ -153,24 +160,46 @@ function findEffect(timeline: Timeline, call: ClientCall, step: number): Effect 
 
   if (fate.kind === 'committed' && !fate.isErased) {
     const [entry = entries.findLast(({ index }) => index === fate.indexes[0]) ?? null] = applications.keys();
-    const isSkipped = fate.isKnown && runSteps.length === 0;
-    return { entry, runSteps, fact: isSkipped ? { kind: 'skipped' } : { kind: 'committed', isKnown: fate.isKnown } };
+    if (fate.isKnown && runSteps.length === 0) return { entry, runSteps, fact: { kind: 'skipped' } };
+
+    const failure = entry !== null && runSteps.length === 1 ? findFailure(requestFacts, entry) : null;
+    return { entry, runSteps, fact: { kind: 'committed', isKnown: fate.isKnown, failure } };
   }
 
   const held = entries.filter((entry) => listHolders(world, entry).length > 0);
   const entry = held.findLast(({ index }) => fate.kind === 'stored' && index === fate.index) ?? held.at(-1);
   if (entry === undefined) return { ...findErasure(timeline, entries, step), runSteps };
 
-  const holders = listHolders(world, entry).length;
-  const isDoomed = fate.kind === 'replaced' && areCommitsFinal(timeline, step);
-  return { entry, runSteps, fact: { kind: 'stored', holders, servers: listRaftStates(world).length, isDoomed } };
+  const isDoomed = fate.kind === 'replaced' && fate.isFinal;
+  return { entry, runSteps, fact: { kind: 'stored', ...countCopies(world, entry), isDoomed } };
+}
+
+/** Counts an entry's copies as the table of logs does: among the voters of the newest leader that has it. */
+function countCopies(world: World, entry: CommandEntry): { holders: number; servers: number } {
+  const holders = listRaftStates(world).filter(({ log }) => holdsEntry(log, entry));
+  const byTerm = holders.toSorted((a, b) => b.currentTerm - a.currentTerm);
+  const voters = votersOf((byTerm.find(({ role }) => role === 'leader') ?? at(byTerm, 0)).configuration);
+  return { holders: holders.filter(({ id }) => voters.includes(id)).length, servers: voters.length };
+}
+
+/** Returns why the state machine has left its value alone when it ran an entry, or null if it has not. */
+function findFailure({ replay }: RequestFacts, entry: CommandEntry): CommandFailure | null {
+  const result = replay.resultAt(entry.index);
+  if (result.ok || replay.entryAt(entry.index)?.term !== entry.term) return null;
+  return result.error === 'compareFailed' || result.error === 'notANumber' ? result.error : null;
 }
 
 function findEffectWithoutEntry({ index }: Timeline, call: ClientCall, world: World): Effect {
   const { finished, operation, client, request } = call;
   const toEffect = (fact: RequestFact, runSteps: number[] = []): Effect => ({ fact, entry: null, runSteps });
   if (operation.kind === 'get' && finished?.outcome === 'ok')
-    return toEffect({ kind: 'unread' }, [index.sendStep(finished.finishedStep) ?? finished.finishedStep]);
+    return toEffect({ kind: 'unread', isWaiting: false }, [
+      index.sendStep(finished.finishedStep) ?? finished.finishedStep,
+    ]);
+
+  const { queued = [] } = listClients(world.hosts).find(({ address }) => address === client) ?? {};
+  const isQueued = queued.some((other) => other.request === request);
+  if (isQueued || finished?.reason === 'noSession') return toEffect({ kind: 'unsent', isWaiting: isQueued });
 
   const isInFlight = isRequestInFlight(call, world);
   if (operation.kind !== 'get' || (isInFlight && finished === null))
@@ -184,7 +213,8 @@ function findEffectWithoutEntry({ index }: Timeline, call: ClientCall, world: Wo
   const holder = listRaftStates(world).find(({ reads }) =>
     reads.toArray().some(({ tag }) => tag.client === client && tag.request === request),
   );
-  return toEffect(holder === undefined ? { kind: 'unread' } : { kind: 'readHeld', server: holder.id });
+  if (holder !== undefined) return toEffect({ kind: 'readHeld', server: holder.id });
+  return toEffect({ kind: 'unread', isWaiting: finished === null });
 }
 
 /** Finds the step that removed the last copy of any of a request's entries. */
@@ -254,10 +284,21 @@ function findHarm(timeline: Timeline, call: ClientCall, { fact, runSteps }: Effe
 
   const { otherStep = Infinity, allowedBy } = anomaly;
   const hasMissed = finished?.read !== undefined && otherStep < call.sentStep;
-  if (!hasMissed) return allowedBy === undefined ? { kind: 'wrong' } : { kind: 'stale', missed: null };
+  if (!hasMissed) return allowedBy === undefined ? { kind: 'wrong' } : { kind: 'stale', missed: null, write: null };
 
   const [missed = null] = listEndedCalls(timeline.worldAt(step), ({ finishedStep }) => finishedStep === otherStep);
-  return { kind: 'stale', missed };
+  return { kind: 'stale', missed, write: missed && findShownWrite(timeline.requestFacts, missed) };
+}
+
+/** Returns the write that an answer has shown: its own command or, for a read, the one whose value it returned. */
+function findShownWrite({ replay }: RequestFacts, { operation, finished }: ClientCall): Operation | null {
+  if (operation.kind !== 'get') return operation;
+  if (finished?.result?.ok !== true) return null;
+
+  let version: KeyVersion | null = replay.lastVersion(operation.key);
+  while (version !== null && version.index > finished.index) version = version.before;
+  const command = version?.value === finished.result.value ? replay.entryAt(version.index)?.command : undefined;
+  return command?.kind === 'client' ? command.operation : null;
 }
 
 /** Returns what the check of linearizability has found against the answer that arrived in a step. */

@@ -57,7 +57,10 @@ export function chooseRequests(timeline: Timeline, step: number, limit: number, 
 
   // The newest request is what the user has just done, so old trouble must not keep it out of sight for good.
   const isNews = ({ outcome, rank }: Candidate): boolean =>
-    outcome === newest || (rank < Rank.waiting && getLastChangeStep(outcome) > newest.sentStep);
+    outcome === newest ||
+    (rank < Rank.waiting && getLastChangeStep(outcome) > newest.sentStep) ||
+    // One that still waits after the newest has ended is stuck.
+    (rank === Rank.waiting && newest.finished !== null);
   const outcomes = limit > 1 ? [...others.slice(0, limit - 1), newest] : [ranked.find(isNews)?.outcome ?? newest];
   return { count, outcomes: outcomes.sort(compareBySending) };
 }

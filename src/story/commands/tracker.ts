@@ -141,7 +141,7 @@ export class CommandTracker implements CommandRecord {
       const isRefusal =
         hasKnownHandlers(this.timeline.spec) && (message.status === 'refused' || message.status === 'transferring');
       if (fate === 'lost' && this.finished === null) this.addObstacle({ kind: 'replyLost', server: from });
-      else if (fate === 'received' && isRefusal && this.entries.length === 0)
+      else if (fate === 'received' && isRefusal && this.entries.length === 0 && !this.hasSteppedDown(from))
         this.pastObstacles = [{ kind: 'turnedAway', server: from, status: message.status }];
     } else if (fate === 'received') this.observeArrival(step);
     else if (fate === 'lost' && this.entries.length === 0) {
@@ -150,6 +150,11 @@ export class CommandTracker implements CommandRecord {
       this.pastObstacles = [obstacle];
       this.addFaultSteps(obstacle, step.step);
     }
+  }
+
+  /** Whether a server has held the read as a leader, and refused it only as it stepped down. */
+  private hasSteppedDown(server: Address): boolean {
+    return this.pastObstacles.some((obstacle) => obstacle.kind === 'steppedDown' && obstacle.server === server);
   }
 
   private observeArrival(step: StoryStep): void {
@@ -185,6 +190,8 @@ export class CommandTracker implements CommandRecord {
       this.crashed.add(server);
       this.contextSteps.add(step.step);
     }
+
+    if (wasKeeper && stepsDown(step) && this.entries.length === 0) this.addObstacle({ kind: 'steppedDown', server });
 
     const isBack = step.after?.up === true && this.crashed.delete(server);
     const isNews = (wasKeeper && stepsDown(step)) || ((isBack || winsElection(step)) && this.isUndecided(step));

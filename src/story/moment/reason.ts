@@ -154,7 +154,7 @@ function readAction(timeline: Timeline, actionStep: number, shownStep: number): 
 
   if (action.do !== 'tell' || isClientOrder(action.order) || isEditOrder(action.order)) return null;
   const { order } = action;
-  return order.type === 'Act' || order.type === 'Decide' || order.type === 'Retry'
+  return order.type === 'Act' || order.type === 'Decide' || order.type === 'Retry' || order.type === 'TimeOut'
     ? null
     : { kind: 'order', server, order };
 }

@@ -5,6 +5,7 @@ import {
   isClientOrder,
   isEditOrder,
   isRetryOrder,
+  isTimeOutOrder,
   type WireMessage,
 } from '#engine/cluster/types.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
@@ -91,6 +92,7 @@ export function getShortActionLabel(action: ClusterAction, name: HostNamer, { ac
   if (action.do === 'tell' && isClientOrder(action.order))
     return formatCommandLabel({ kind: 'client', operation: action.order.operation });
   if (action.do === 'tell' && isRetryOrder(action.order)) return pins.orders.Retry;
+  if (action.do === 'tell' && isTimeOutOrder(action.order)) return pins.orders.TimeOut;
   if (action.do === 'tell' && isAdminOrder(action.order)) return getOrderLabel(action.order, name, pins);
 
   const { label } = actions[action.do];

@@ -1,6 +1,6 @@
 import type { DecideOrder } from '#engine/broken-rules/forced-answer.ts';
 import { formatCommand, formatCommandLabel, formatOperation } from '#engine/cluster/command-text.ts';
-import type { RetryOrder } from '#engine/cluster/types.ts';
+import type { RetryOrder, TimeOutOrder } from '#engine/cluster/types.ts';
 import { ELECTION_TIMER, type WireMessage } from '#engine/cluster/types.ts';
 import type { ProcessOrder } from '#engine/protocols/process.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
@@ -67,7 +67,7 @@ export function describeConfiguration({ voters, learners, old }: Configuration, 
 
 /** Describes what an order tells a server to do, such as `hand its leadership to S3`. */
 export function describeServerOrder(
-  order: Order | ProcessOrder | DecideOrder | RetryOrder,
+  order: Order | ProcessOrder | DecideOrder | RetryOrder | TimeOutOrder,
   context: TextContext,
 ): string {
   const { orders } = context.texts;
@@ -76,8 +76,9 @@ export function describeServerOrder(
       return order.server === null
         ? orders.Retry
         : fillTemplate(orders.retryAt, { server: context.name(order.server) });
+    case 'TimeOut':
     case 'TakeSnapshot':
-      return orders.TakeSnapshot;
+      return orders[order.type];
     case 'Decide': {
       const [yes, no] = order.isLasting ? [orders.alwaysYes, orders.alwaysNo] : [orders.decideYes, orders.decideNo];
       return fillTemplate(order.answer ? yes : no, { rule: context.texts.ruleTitle(order.rule) });

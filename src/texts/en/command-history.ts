@@ -10,13 +10,21 @@ export const commandHistory = {
     committedUnknown: '{command} is committed as {count:entry|entries} {indexes}, but no server knows that yet.',
     committedAndErased: '{command} was committed, and yet no server has it any more.',
     skipped: '{server} did not run entry {index}, and reported that the session had expired.',
-    lost: '{command} is lost: {reason}.',
+    lost: '{command} is lost, unless {client} sends it again: {reason}.',
     replaced: '{command} is not committed: {reason}.',
     stored: '{command} is not committed. It is entry {index} on {who}.',
     erased: '{command} is not committed, and no log has it any more.',
     unappended: 'No server has appended {command}.',
     answered: '{client} has the answer to {command}.',
     unanswered: '{client} has no result for {command}.',
+  },
+  /** The event that decided a write. */
+  decisions: {
+    copy: '{server} stores {command}, so a majority has it.',
+    laterEntry: 'A majority stores a later entry from a newer term, which commits {command} too.',
+    commit: '{command} is committed.',
+    isSafe: 'From here on it cannot be lost.',
+    ruledOut: 'From here on, {command} can never be committed as entry {index}.',
   },
   /** The committed entry that rules a command out. */
   rivals: {
@@ -44,6 +52,7 @@ export const commandHistory = {
     diskHangs: '{server}’s disk has stalled, so {server} cannot store {command}.',
     crashedBeforeCommit: '{server} crashed before it could commit {command}.',
     crashedBeforeAnswer: '{server} crashed before it could answer.',
+    steppedDown: '{server} stepped down before it could answer.',
     needsOwnEntry: '{server} can commit {command} only together with an entry from its own term.',
     readNeedsOwnEntry: '{server} may not answer until it has committed an entry from its own term.',
     refused: '{server} refused the request, because it knew of no leader.',

@@ -46,6 +46,7 @@ export const eventWords = {
   /** Orders to a server, completing `S1 is told to …`. */
   orders: {
     TransferLeadership: 'transfer leadership to {server}',
+    TimeOut: 'time out',
     Retry: 'retry its request',
     retryAt: 'retry its request at {server}',
     decideYes: 'answer yes the next time “{rule}” says no',
@@ -87,6 +88,7 @@ export const eventWords = {
     noSuchServer: 'there is no such server yet',
     noLeader: 'there is no leader',
     notInEditedCode: 'the edited code has no lines for it',
+    notWaiting: 'it is not waiting for a reply',
     nothingToRetry: 'it has no request whose outcome is open',
     notNextServer: 'it is not the next server',
     notInFlight: 'the message is not in flight',

@@ -4,6 +4,7 @@ import { fillTemplate } from '../template.ts';
 export const pins = {
   region: 'Actions on the timeline',
   orders: {
+    TimeOut: 'time out',
     Retry: 'retry',
     TakeSnapshot: 'snapshot',
     TransferLeadership: 'hand over',

@@ -60,7 +60,7 @@ const notHappened = {
   vote: '{candidate} does not have {voter}’s vote.',
   store: '{server} does not have the entry at index {index}, term {term}.',
   apply: '{server} has not applied index {index}.',
-  answer: '{client} has not received a reply to request {request}.',
+  answer: '{client} has no result for request {request}.',
 } as const;
 
 const happened = {

@@ -15,6 +15,10 @@ export const requests = {
   /** Where a row is a single line or a label. */
   line: { and: 'and {belief}', inFact: 'in fact: {fact}', waiting: 'waiting', told: 'told “{answer}”' },
   sentence: '{client} sent {command} and {belief}.',
+  unsent: {
+    waiting: '{client} needs a session before it can send {command}.',
+    failed: '{client} got no session, so it never sent {command}.',
+  },
   inFact: 'In fact: {fact}.',
   /** What a what-if has changed. */
   changes: {
@@ -27,11 +31,15 @@ export const requests = {
     withOthers: '{change}; {count} more {count:request|requests} changed.',
   },
   facts: {
+    unsent: 'not sent yet',
+    neverSent: 'never sent',
     inFlight: 'on its way',
     unappended: 'in no log',
     stored: 'on {holders} of {servers} servers',
-    doomed: 'on {holders} of {servers}, cannot commit',
+    doomed: 'on {holders} of {servers}, entry cannot commit',
     committed: 'committed',
+    failures: { compareFailed: 'comparison failed, no change', notANumber: 'not a number, no change' },
+    unchanged: 'no change',
     skipped: 'not run: session expired',
     overwritten: 'overwritten',
     overwrittenBy: 'overwritten by {rival}',
@@ -40,9 +48,11 @@ export const requests = {
     unchecked: 'not checked',
     readHeld: 'waits at {server}',
     readAnswered: '{server} has answered',
+    unanswered: 'not answered yet',
     unread: 'no effect',
     stale: 'stale',
     missed: 'stale, missed {write}',
+    afterRead: '{stale}: an earlier read got {answer}',
     ranTwice: 'ran twice',
     ranOften: 'ran {count} times',
     lost: 'lost, {how}',

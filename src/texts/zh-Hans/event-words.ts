@@ -41,6 +41,7 @@ export const eventWords = {
   },
   orders: {
     TransferLeadership: '把领导权移交给 {server}',
+    TimeOut: '立即超时',
     Retry: '重试它的请求',
     retryAt: '向 {server} 重试它的请求',
     decideYes: '在“{rule}”说“否”时说一次“是”',
@@ -78,6 +79,7 @@ export const eventWords = {
     noSuchServer: '还没有这台服务器',
     noLeader: '没有领导者',
     notInEditedCode: '修改后的代码中没有对应的行',
+    notWaiting: '它没有在等待应答',
     nothingToRetry: '它没有结果未定的请求',
     notNextServer: '它不是下一台服务器',
     notInFlight: '消息不在途中',

@@ -4,6 +4,7 @@ import type { Texts } from '../texts.ts';
 export const pins: Texts['pins'] = {
   region: '时间轴上的操作',
   orders: {
+    TimeOut: '超时',
     Retry: '重试',
     TakeSnapshot: '快照',
     TransferLeadership: '移交',

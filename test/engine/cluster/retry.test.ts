@@ -93,3 +93,25 @@ test('the action is written as it is read, and needs a client', () => {
   expect(spec.actions.map(scheduledActionToJson)).toEqual(actions);
   expect(parseScenario({ raftlight: 1, servers: 3, clients: 0, actions }).ok).toBe(false);
 });
+
+const timeOut = (at: number): ScheduledActionJson => ({ at, do: 'timeOut', client: 'C1' });
+
+test('`timeOut` ends the latest pending request as unknown, and stops its timer', () => {
+  const timeline = runAfterLostReply({}, [timeOut(800)]);
+  const [client] = listClients(timeline.worldAt(timeline.steps).hosts);
+  expect(client?.finished.toArray().slice(1)).toMatchObject([{ reason: 'timeout', finishedAtUs: 800_000 }]);
+  expect(timeline.spec.actions.map(scheduledActionToJson)).toContainEqual(timeOut(800));
+});
+
+test('`timeOut` makes the client retry if `clientRetries` allows it', () => {
+  const timeline = runAfterLostReply({ clientRetries: 1 }, [timeOut(800)], 1_000_000);
+  expect(listRequestOutcomes(timeline, timeline.steps)[1]).toMatchObject({ finished: { outcome: 'ok', retries: 1 } });
+});
+
+test('`timeOut` is ignored while the client waits for nothing', () => {
+  const timeline = runAfterLostReply({}, [timeOut(2000)]);
+  const facts = timeline.eventsOf(timeline.appliedActions.at(-1)?.step ?? 0).map(({ fact }) => fact);
+  expect(facts).toContainEqual(
+    expect.objectContaining({ type: 'ActionIgnored', reason: 'it is not waiting for a reply' }),
+  );
+});

@@ -178,7 +178,7 @@ it('shows what a client’s response is waiting for', async () => {
   seekToMs(340);
   askAbout({ kind: 'client', id: CLIENT }, en.whyNot.questions.answer('set x 1'));
   expect(await answer()).toHaveTextContent(
-    fillTemplate(en.whyNotTexts.notHappened.answer, { client: 'C1', request: 1 }),
+    fillTemplate(en.requests.sentence, { client: 'C1', command: 'x=1', belief: en.requests.belief.waiting }),
   );
   expect(
     (await conditions()).some((said) =>

@@ -163,3 +163,26 @@ it('gives the steps for a script as lines', async () => {
   const { output } = await runCliInMemory('why a.raft --about S3', { 'a.raft': script });
   expect(output).toMatch(/“S3 restarts”.*“time passes”.*“S3 becomes leader”/);
 });
+
+it('tells a client’s request as its row does, and why it has ended so', async () => {
+  const link = '#/run?servers=3&do=cut-off-S1@390ms,set-x-1-at-S1@400ms,heal@1000ms';
+  const { output } = await runCliInMemory(['why', link, '--about', 'C1', '--at', '1300ms'], {});
+  expect(output.split('\n\n')[0]).toMatchInlineSnapshot(`
+    "C1 sent x=1 and was told “unknown”. In fact: on 1 of 3 servers.
+    x=1 is not committed. It is entry 1 on S1.
+    S1 could not reach a majority.
+    A partition cut S1 off from S2 and S3.
+    From 390 ms to 594.109 ms there was no leader that a majority could follow.
+    That began with “split the network: S1 | S2, S3”, and ended when S3 had a majority."
+  `);
+});
+
+it('tells that a write whose client has timed out is committed in fact', async () => {
+  const link = '#/run?servers=3&do=set-x-1@400ms,time-out-C1@415ms';
+  const { output } = await runCliInMemory(['why', link, '--about', 'C1', '--at', '900ms'], {});
+  expect(output.split('\n\n')[0]).toMatchInlineSnapshot(`
+    "C1 sent x=1 and got no reply. In fact: committed.
+    x=1 is committed as entry 1.
+    Since 415 ms, 1 of 1 command has ended unsuccessfully: 1 got no reply in time."
+  `);
+});

@@ -42,6 +42,8 @@ function holdsAt(obstacle: StatedObstacle, { command }: CommandHistory, step: St
       return server?.role === 'leader' && findHost(step, id)?.diskSpeed === 'hangs';
     case 'crashed':
       return step.was?.id === id && step.was.role === 'leader' && step.after?.up === false;
+    case 'steppedDown':
+      return step.was?.id === id && step.was.role === 'leader' && step.is?.role === 'follower';
     case 'noOwnEntry':
       return server?.role === 'leader' && server.log.lastTerm < server.currentTerm;
     case 'undelivered':

@@ -383,7 +383,7 @@ describe('an answer to “Why not?”', () => {
       submit(60, 'set x 1', 'S3'),
     ];
     expect(tellAnswer({ actions }, 75_000, { kind: 'answer', client: 101, request: 1 })).toBe(
-      'C1 has not received a reply to request 1. S3 could not serve the request, and its reply has not reached C1.',
+      'C1 sent x=1 and is waiting. In fact: in no log. S3 could not serve the request, and its reply has not reached C1.',
     );
   });
 

@@ -31,11 +31,12 @@ function findMisplacedLines({ rows }: CommandHistory, replay: History): string[]
   const problems: string[] = [];
   let previous = 0;
 
-  for (const { step, facts } of rows) {
+  for (const { step, facts, decision } of rows) {
     const events = facts.flatMap((fact) =>
       fact.steps.map((each) => ({ fact, event: at(replay.steps, each.step - 1) })),
     );
     const numbers = events.map(({ event }) => event.number);
+    if (decision !== undefined) numbers.push(decision.step);
 
     if (Math.min(...numbers) <= previous) problems.push(`line ${step} is out of order`);
     if (Math.max(...numbers) !== step) problems.push(`line ${step} leads to another event`);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { at } from '#base/assert.ts';
 import { runToCompletion } from '#base/job.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import { listDecidingRows } from '#story/commands/deciding-rows.ts';
@@ -21,6 +22,15 @@ const RUNS = {
   'a leader that crashes before it answers': 'servers=3&do=set-x-1@400ms,crash-leader@430ms',
   'an answer before the commit':
     'servers=3&break=answerOnAppend&do=cut-off-S1@400ms,set-x-1-at-S1@410ms,set-x-2@1000ms,heal@1100ms',
+  'a write that times out and survives':
+    'servers=3&do=set-x-1@400ms,cut-off-S1@430ms,time-out-C1@440ms,set-y-2@1000ms,heal@1100ms',
+  'a write that times out and vanishes':
+    'servers=3&do=cut-off-S1@390ms,set-x-1-at-S1@400ms,time-out-C1@440ms,get-x@1000ms,heal@1100ms',
+  'a write that times out and is sent again':
+    'servers=3&do=cut-off-S1@390ms,set-x-1-at-S1@400ms,time-out-C1@440ms,retry-C1-at-leader@1000ms,heal@1100ms',
+  'a write behind which a read waits':
+    'servers=3&do=cut-off-S1@390ms,set-y-3-at-S1@400ms,get-x-at-S1@450ms,heal@1000ms',
+  'a lost reply, after which a command runs twice': 'servers=3&clientRetries=3&do=add-x-1@400ms,drop-S1-C1-1@445ms',
   'a failure that is none':
     'servers=3&break=failWhenDeposed&do=set-x-1@400ms,cut-off-S1@430ms,set-y-2@1000ms,heal@1100ms',
 };
@@ -30,7 +40,7 @@ function tell(timeline: Timeline): string {
   const context = { timeline, texts: en, name: formatAddress };
   const lines = listRequestOutcomes(timeline, timeline.steps).flatMap((outcome) => {
     const history = runToCompletion(traceCommand(timeline, outcome, timeline.steps));
-    const rows = history === null ? [] : runToCompletion(listDecidingRows(timeline, history, outcome));
+    const rows = history === null ? [] : runToCompletion(listDecidingRows(timeline, history));
     return [describeRequest(outcome, context).join(' '), ...rows.map((row) => `  ${describeCommandRow(row, context)}`)];
   });
   return lines.join('\n');
@@ -52,6 +62,44 @@ it('judges a branch by its own future', () => {
   branch.extendTo({ atUs: 1_400_000 });
   const getFact = (run: Timeline) => listRequestOutcomes(run, run.steps)[3]?.fact.kind;
   expect([getFact(timeline), getFact(branch)]).toEqual(['overwritten', 'stored']);
+});
+
+it.each([
+  [
+    'servers=3&seed=1&reads=local&latency=5-60ms&do=set-x-1@600ms,get-x@654ms,get-x-at-S1@697ms',
+    750,
+    'In fact: stale, missed x=1: an earlier read got 1.',
+  ],
+  [
+    'servers=3&clients=2&reads=lease&noOpOnElection=on&timeout=300-600ms&do=set-x-1@700ms,cut-off-S1@800ms,time-out-S2@801ms,add-x-5-at-S2-by-C2@850ms,drop-S2-C2-1@890ms,get-x-at-S2@890ms,get-x-at-S1@930ms',
+    1100,
+    'In fact: stale, missed x+5: an earlier read got 6.',
+  ],
+  ['servers=3&sessions=sessions&do=set-x-1-at-S1@10ms', 100, 'C1 got no session, so it never sent x=1.'],
+  [
+    'servers=3&clientRetries=3&do=cut-off-S1@390ms,set-x-1-at-S1@400ms,set-y-2@900ms',
+    1000,
+    'C1 sent x=1 and is waiting. In fact: on 1 of 3 servers.',
+  ],
+  ['servers=3&reads=readIndex&do=get-x-at-S2@500ms,drop-C1-S2-1@501ms', 518, 'In fact: not answered yet.'],
+  ['servers=3&do=set-x-1@400ms,cas-x-9-4@500ms,drop-S1-C1-2@540ms', 1600, 'In fact: comparison failed, no change.'],
+  [
+    'servers=5&membership=single&do=remove-server-S5@500ms,cut-off-leader@700ms,set-x-1@710ms',
+    760,
+    'In fact: on 1 of 4 servers.',
+  ],
+])('says of %s at %i ms: %s', (query, atMs, sentence) => {
+  expect(tell(playLink(query, atMs))).toContain(sentence);
+});
+
+it('says that a leader which held a read found no majority, and stepped down', () => {
+  const timeline = playLink(
+    'servers=3&reads=readIndex&noOpOnElection=on&do=cut-off-S1@390ms,get-x-at-S1@400ms,heal@860ms',
+  );
+  const history = runToCompletion(
+    traceCommand(timeline, at(listRequestOutcomes(timeline, timeline.steps), 0), timeline.steps),
+  );
+  expect(history?.obstacles.map(({ kind }) => kind)).toEqual(['noMajority', 'steppedDown']);
 });
 
 describe('the choice of rows', () => {
@@ -76,6 +124,11 @@ describe('the choice of rows', () => {
 
   it('gives a single line to trouble until the next request is sent', () => {
     expect([choose(1400, 1), choose(1510, 1)]).toEqual([['get x'], ['z=1']]);
+  });
+
+  it('gives a single line to a write that is stuck, and not to a later one that went well', () => {
+    const split = playLink('servers=3&do=cut-off-S1@390ms,set-x-1-at-S1@900ms,set-y-2@910ms', 1100);
+    expect(chooseRequests(split, split.steps, 1, false).outcomes).toMatchObject([{ operation: { key: 'x' } }]);
   });
 
   it('does not show by its choice what a question hides', () => {

@@ -19,8 +19,11 @@ function getExpectedAnswer({ ending }: Sighting): string {
 /** Lists the facts that are true of a request. Whether a majority's copies are a commit shows only later. */
 function listPossibleFacts({ operation, ending, isAppended, isApplied, runs, copies }: Sighting): string[] {
   if (operation.kind === 'get' && ending?.outcome === 'ok') return ['read'];
+  if (ending?.reason === 'noSession') return ['unsent'];
   if (!isAppended)
-    return operation.kind === 'get' ? ['unappended', 'unread', 'readHeld', 'readAnswered'] : ['unappended'];
+    return operation.kind === 'get'
+      ? ['unsent', 'unappended', 'unread', 'readHeld', 'readAnswered']
+      : ['unsent', 'unappended'];
   if (!isApplied) return copies.size > 0 ? ['stored', 'committed'] : ['overwritten', 'erased'];
 
   const kept = runs.size > 0 ? 'committed' : 'skipped';
@@ -137,7 +140,7 @@ it('agrees on a false failure, which random runs do not reach', () => {
 afterAll(() => {
   if (!HAS_FULL_SAMPLES) return;
   const answers = ['waiting', 'result', 'unknown', 'noReply', 'failed'];
-  const writes = ['unappended', 'stored', 'committed', 'skipped', 'overwritten', 'erased'];
+  const writes = ['unsent', 'unappended', 'stored', 'committed', 'skipped', 'overwritten', 'erased'];
   const reads = ['read', 'readHeld', 'readAnswered', 'unread'];
   const harms = ['stale', 'ranTwice', 'lost', 'falseFailure', 'wrong'];
   expect([...seen].sort()).toEqual([...answers, ...writes, ...reads, ...harms].sort());

@@ -144,7 +144,7 @@ export class ReferenceModel {
     if (ending.result?.ok !== true) return;
 
     const index = this.findIndexInLogOrder(sighting, ending.result.value);
-    if (ending.read !== 'local') sighting.provenIndex = index ?? 0;
+    sighting.provenIndex = index ?? 0;
     sighting.isAnswerWrong = ending.read === 'local' ? index === null : !isLinearizable(this.listCalls());
   }
 
@@ -156,6 +156,7 @@ export class ReferenceModel {
       (other) =>
         'key' in other.operation &&
         other.operation.key === operation.key &&
+        (ending.read === 'local' || other.ending?.read !== 'local') &&
         (other.ending?.finishedStep ?? Infinity) < sentStep,
     );
     const floor = Math.max(0, ...earlier.map(({ provenIndex }) => provenIndex));

@@ -67,6 +67,7 @@ const KINDS = [
   'copies',
   'replay',
   'answers',
+  'localAnswers',
   'disputes',
   'uncheckedAnswers',
   'unsafeLeases',
@@ -79,7 +80,10 @@ const KINDS = [
 ] as const;
 
 /** The facts from which the outcome of a client's request is derived. Each has its step, so they serve any moment. */
-export type RequestFacts = Pick<MonitorFacts, 'appendedRequests' | 'applied' | 'appliedInConflict' | 'removals'>;
+export type RequestFacts = Pick<
+  MonitorFacts,
+  'appendedRequests' | 'applied' | 'appliedInConflict' | 'removals' | 'replay'
+>;
 
 /** The history that the invariant checks accumulate during a run. */
 export class MonitorFacts {
@@ -112,6 +116,8 @@ export class MonitorFacts {
   readonly copies = new RewindableMap<string, number>();
   readonly replay = new LogReplay();
   readonly answers: ObservedAnswers = new RewindableMap();
+  /** Those of local reads, which refute only other local reads. */
+  readonly localAnswers: ObservedAnswers = new RewindableMap();
   /** The keys for which clients got an answer that the log order does not explain. */
   readonly disputes = new RewindableMap<string, LinearizabilityDispute>();
   /** The steps of the answers that were accepted without proof, because the search for an order was cut short. */

@@ -23,7 +23,7 @@ import {
   withUnknownOutcome,
 } from '../history.ts';
 import type { ClientAnswer, Counterexample, InvariantTable, ViolationReporter } from '../invariant.ts';
-import { checkLinearizable, isKeyOperation } from '../linearizability.ts';
+import { checkLinearizable, isKeyOperation, type KeyOperation } from '../linearizability.ts';
 
 /** Invariants about what clients observe. */
 export const CLIENT_INVARIANTS = {
@@ -46,20 +46,46 @@ function checkAnswer(answer: ClientAnswer, facts: MonitorFacts, report: Violatio
   const { client, finished } = answer;
   const { operation, result, outcome, read } = finished;
   if (outcome !== 'ok' || result === null || !isKeyOperation(operation)) return;
+  if (read === 'local') return checkLocalRead(answer, operation, facts, report);
+
   const earlier = findAnswerBeforeStart(facts.answers, operation.key, finished);
   const logIndex = findLinearizationIndex(finished, operation, earlier?.index ?? 0, facts.replay);
 
   if (typeof logIndex === 'number') {
-    // Local reads carry no guarantee, so they do not constrain other answers. Those of a key in dispute do, because the
-    // log order decides again when the search gives up.
-    if (read !== 'local') recordAnswer(facts.answers, operation.key, logIndex, client, finished);
+    // The answers about a key in dispute are recorded too, because the log order decides again when the search gives up.
+    recordAnswer(facts.answers, operation.key, logIndex, client, finished);
     const isInDispute = facts.disputes.count > 0 && facts.disputes.at(operation.key)?.hasOtherOrder === true;
     if (!isInDispute) return;
   }
 
   const contradicting = logIndex === null && earlier !== null ? findNewerAnswer(earlier, finished, facts) : null;
-  if (read !== 'local') tryOtherOrders(answer, operation.key, { place: logIndex, contradicting }, facts, report);
-  else if (contradicting !== null)
+  tryOtherOrders(answer, operation.key, { place: logIndex, contradicting }, facts, report);
+}
+
+/**
+ * A local read is stale if an answer that was received before it was sent is later in the log, also that of another
+ * local read. Local reads stay out of the search, which could reorder a pending write and blame the leader's read.
+ */
+function checkLocalRead(
+  answer: ClientAnswer,
+  read: KeyOperation,
+  facts: MonitorFacts,
+  report: ViolationReporter,
+): void {
+  const { client, finished } = answer;
+  const earlier = [facts.answers, facts.localAnswers].flatMap(
+    (answers) => findAnswerBeforeStart(answers, read.key, finished) ?? [],
+  );
+  const findIndexFrom = (minIndex: number): LinearizationIndex =>
+    findLinearizationIndex(finished, read, minIndex, facts.replay);
+
+  const logIndex = findIndexFrom(Math.max(0, ...earlier.map(({ index }) => index)));
+  if (typeof logIndex === 'number') recordAnswer(facts.localAnswers, read.key, logIndex, client, finished);
+  if (logIndex !== null) return;
+
+  const refuting = earlier.find(({ index }) => findIndexFrom(index) === null);
+  const contradicting = refuting === undefined ? null : findNewerAnswer(refuting, finished, facts);
+  if (contradicting !== null)
     report({ ...describeAnswer(answer, contradicting), allowedBy: 'localRead' }, getCallId(answer));
 }
 

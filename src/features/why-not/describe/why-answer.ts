@@ -2,6 +2,7 @@ import { formatOperation } from '#engine/cluster/command-text.ts';
 import { describeWhyNotSubject } from '#languages/driver/describe/why-not.ts';
 import { describeCopies, describeProspect, formatListWithOr } from '#languages/script/describe/entry-fate.ts';
 import { describeLeaders, describeUnavailable } from '#texts/describe/leadership.ts';
+import { describeRequest } from '#texts/describe/story/requests.ts';
 import { toTemplateValues } from '#texts/describe/template-values.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
 import type { OutageCause } from '../model/causes.ts';
@@ -33,9 +34,10 @@ export function describeWhyNotAnswer(finding: WhyNotFinding, context: WhyNotText
 }
 
 function describeSituation(finding: WhyNotFinding, context: WhyNotTextContext): string {
-  const { question, happened, entry, isCommitted, facts, command } = finding;
+  const { question, happened, entry, isCommitted, facts, command, request } = finding;
   const { name, texts } = context;
 
+  if (request !== null) return describeRequest(request, context).join(texts.betweenSentences);
   if (entry !== null && !happened) {
     if (!isCommitted) return describeCopies(entry, context);
     const isSafe = facts.isCommitSafe && finding.violations.length === 0;

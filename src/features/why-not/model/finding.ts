@@ -13,6 +13,7 @@ import {
 import type { WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import { findCurrentOrNextLeader } from '#languages/driver/model/preconditions/leadership.ts';
 import { leaderCommitConditions, nextEntryStoredCondition } from '#languages/driver/model/preconditions/replication.ts';
+import { judgeRequest, listCalls, type RequestOutcome } from '#story/commands/outcome.ts';
 import { ClusterView, isLeader } from '#timeline/cluster-view.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -37,6 +38,8 @@ export interface PresentFinding extends WhyNotAnswer, Holdup {
   readonly entry: EntryCopies | null;
   /** Whether that entry is committed, although no server may know it. */
   readonly isCommitted: boolean;
+  /** The outcome of the request that an `answer` question is about. */
+  readonly request: RequestOutcome | null;
 }
 
 export interface WhyNotFinding extends PresentFinding {
@@ -51,10 +54,23 @@ interface Holdup {
 }
 
 export function diagnoseWhyNotAt(timeline: Timeline, step: number, question: WhyNotQuestion): PresentFinding {
-  return createFinding(observeMoment(timeline, step), answerWhyNotAt(timeline, step, question));
+  const request = findAskedRequest(timeline, step, question);
+  return createFinding(observeMoment(timeline, step), answerWhyNotAt(timeline, step, question), request);
 }
 
-export function createFinding(moment: ObservedMoment, answer: WhyNotAnswer): PresentFinding {
+export function findAskedRequest(timeline: Timeline, step: number, question: WhyNotQuestion): RequestOutcome | null {
+  if (question.kind !== 'answer') return null;
+  const call = listCalls(timeline.worldAt(step)).find(
+    ({ client, request }) => client === question.client && request === question.request,
+  );
+  return call === undefined ? null : judgeRequest(timeline, call, step);
+}
+
+export function createFinding(
+  moment: ObservedMoment,
+  answer: WhyNotAnswer,
+  request: RequestOutcome | null,
+): PresentFinding {
   const { spec, world } = leaveScript(moment);
   const view = new ClusterView(spec, world);
   const entry = answer.question.kind === 'commit' ? findEntryCopies(moment, answer.question) : null;
@@ -66,6 +82,7 @@ export function createFinding(moment: ObservedMoment, answer: WhyNotAnswer): Pre
     violations: moment.violations,
     stuckFollowers: listStuckFollowers(view, facts.leaders),
     entry,
+    request,
     isCommitted: entry !== null && isCommitted(moment, entry),
   };
 }

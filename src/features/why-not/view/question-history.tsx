@@ -4,6 +4,7 @@ import type { World } from '#engine/cluster/types.ts';
 import { CommandHistoryView, useCommandHistory } from '#page/requests/command-history.tsx';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';
 import type { CommandSubject } from '#story/commands/history.ts';
+import { listCalls } from '#story/commands/outcome.ts';
 
 /** The history of the command that a question is about, if it is about one. */
 export function QuestionHistory({ question }: { readonly question: WhyNotQuestion }) {
@@ -25,11 +26,8 @@ export function SubjectHistory({ subject }: { readonly subject: CommandSubject }
 }
 
 function findSentStep(
-  { hosts }: World,
+  world: World,
   { client, request }: Extract<WhyNotQuestion, { kind: 'answer' }>,
 ): number | undefined {
-  const state = hosts.find(({ address }) => address === client)?.state;
-  if (state?.kind !== 'client') return undefined;
-  const calls = [...state.finished.toArray(), ...state.queued];
-  return (state.pending.get(request) ?? calls.findLast((call) => call.request === request))?.startedStep;
+  return listCalls(world).find((call) => call.client === client && call.request === request)?.sentStep;
 }

@@ -104,6 +104,7 @@ export function findActionGap(action: ClusterAction, code: ServerProgram | undef
 
   switch (order.type) {
     case 'Retry':
+    case 'TimeOut':
       return null;
     case 'ChangeConfiguration':
       return 'membership';

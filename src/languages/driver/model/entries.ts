@@ -169,6 +169,7 @@ export class KnownEntries {
 
   /**
    * Like `resolve`, but "entry 3" means every entry with that index, and "the change" both entries of a joint change.
+   * A command means all entries of a request that was sent again.
    * For questions, which can answer for each.
    */
   resolveAll(reference: EntryReference): readonly KnownEntry[] {
@@ -182,6 +183,10 @@ export class KnownEntries {
     ) {
       this.lastMentioned = final;
       return [joint, final];
+    }
+    if (reference.by === 'command' && isOneRequest(entries)) {
+      this.lastMentioned = final ?? null;
+      return entries;
     }
     return reference.by === 'index' && entries.length > 1 ? entries : [this.resolve(reference, null)];
   }
@@ -205,6 +210,12 @@ export class KnownEntries {
     this.lastMentioned = entry;
     return entry;
   }
+}
+
+/** Whether there are several entries, all for one request. An operation is passed by reference, so it identifies that. */
+function isOneRequest(entries: readonly KnownEntry[]): boolean {
+  const operations = entries.map(({ command }) => (command.kind === 'client' ? command.operation : command));
+  return entries.length > 1 && new Set(operations).size === 1;
 }
 
 function completesChange(joint: KnownEntry, final: KnownEntry): boolean {

@@ -1,5 +1,4 @@
 import { formatMs } from '#base/time.ts';
-import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { findRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import { type ClusterEnvelope, ELECTION_TIMER, type Fact } from '#engine/cluster/types.ts';
@@ -12,6 +11,7 @@ import { ClusterView } from '#timeline/cluster-view.ts';
 import { isRuleReplaced } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { TextContext } from '../../types.ts';
+import { formatRequestLabel } from '../story/requests.ts';
 
 /** The values on which an event turned, as labels for the cluster. */
 export interface DecisionLabels {
@@ -269,7 +269,7 @@ function describeRounds(last: FactOf<'CatchUpRoundEnded'>, { timeline, step, aft
 function describeReply({ operation: finished }: FactOf<'OperationFinished'>, { texts }: TextContext): DecisionLabels {
   const { operation, result, reason } = finished;
   if (reason === 'leadershipLost')
-    return { message: texts.decisionLabels.leadershipLost(formatCommandLabel({ kind: 'client', operation })) };
+    return { message: texts.decisionLabels.leadershipLost(formatRequestLabel(operation)) };
 
   const hasValue = operation.kind === 'get' && result?.ok === true && result.value !== null;
   return hasValue ? { message: `${operation.key}=${result.value}` } : {};

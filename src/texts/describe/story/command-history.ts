@@ -1,7 +1,9 @@
 import { groupBy } from '#base/arrays.ts';
+import type { WriteDecision } from '#story/commands/decision.ts';
 import type { CommandFate } from '#story/commands/fate.ts';
 import type { CommandHistory, CommandRow } from '#story/commands/history.ts';
 import { fillTemplate } from '../../template.ts';
+import type { TextContext } from '../../types.ts';
 import { formatListWithAnd } from '../events/event-context.ts';
 import { nameOperation } from '../phrases.ts';
 import { nameHosts, type StoryTextContext } from './context.ts';
@@ -37,8 +39,32 @@ function describeSkippedEntries(facts: CommandRow['facts'], { name, texts }: Sto
   return groupBy(skips, ({ index }) => index).map(([first]) => fillTemplate(texts.commandHistory.fates.skipped, first));
 }
 
-export function describeCommandRow({ facts }: CommandRow, context: StoryTextContext): string {
-  return describeFacts(facts, context).filter(Boolean).join(context.texts.betweenSentences);
+export function describeCommandRow({ facts, decision }: CommandRow, context: StoryTextContext): string {
+  // The sentence about the deciding copy says who stores the entry.
+  const told = decision?.kind === 'copy' ? facts.filter(({ kind }) => kind !== 'stores') : facts;
+  const sentences = describeFacts(told, context).filter(Boolean);
+  if (decision !== undefined) sentences.push(...describeDecision(decision, facts, context));
+  return sentences.join(context.texts.betweenSentences);
+}
+
+function describeDecision(decision: WriteDecision, facts: CommandRow['facts'], { texts, name }: TextContext): string[] {
+  const { decisions } = texts.commandHistory;
+  const command = nameOperation(decision.operation);
+  switch (decision.kind) {
+    case 'copy':
+      return [fillTemplate(decisions.copy, { command, server: name(decision.server) }), decisions.isSafe];
+    case 'laterEntry':
+      return [fillTemplate(decisions.laterEntry, { command }), decisions.isSafe];
+    case 'commit': {
+      const sentences = facts.some(({ kind }) => kind === 'commits')
+        ? []
+        : [fillTemplate(decisions.commit, { command })];
+      if (decision.isFinal) sentences.push(decisions.isSafe);
+      return sentences;
+    }
+    case 'ruledOut':
+      return [fillTemplate(decisions.ruledOut, { command, index: decision.index })];
+  }
 }
 
 function describeFate(fate: CommandFate, names: Names, context: StoryTextContext): string {
@@ -51,10 +77,11 @@ function describeFate(fate: CommandFate, names: Names, context: StoryTextContext
       return fillTemplate(fate.isKnown ? fates.committed : fates.committedUnknown, values);
     }
     case 'replaced': {
-      const { rival, index, isFinal } = fate;
+      const { rival, rivalCommand, index, isFinal } = fate;
       const { rivals } = context.texts.commandHistory;
-      const isNamed = rival.label !== null && !rival.isLabelShared && rival.label !== names.command;
-      const values = { rival: isNamed ? rival.label : rivals.unnamed, index: rival.index };
+      const rivalName = rivalCommand?.kind === 'client' ? nameOperation(rivalCommand.operation) : null;
+      const isNamed = rivalName !== null && !rival.isLabelShared && rivalName !== names.command;
+      const values = { rival: isNamed ? rivalName : rivals.unnamed, index: rival.index };
       const reason = fillTemplate(rival.index === index ? rivals.sameIndex : rivals.newerTerm, values);
       return fillTemplate(isFinal ? fates.lost : fates.replaced, { ...names, reason });
     }
@@ -99,7 +126,8 @@ function describeObstacle(
     case 'turnedAway':
       return [fillTemplate(obstacles[obstacle.status], values)];
     case 'replyLost':
-      return [fillTemplate(obstacles.replyLost, values)];
+    case 'steppedDown':
+      return [fillTemplate(obstacles[obstacle.kind], values)];
     case 'undelivered':
       return [fillTemplate(obstacle.isReceiverDown ? obstacles.receiverDown : obstacles.requestLost, values)];
   }

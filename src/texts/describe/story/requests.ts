@@ -46,10 +46,8 @@ export function listFactPhrases({ fact, harm, runSteps }: RequestOutcome, contex
   const phrases = describeFact(fact, context);
 
   switch (harm?.kind) {
-    case 'stale': {
-      const write = harm.missed && nameMissedWrite(harm.missed);
-      return write === null ? [facts.stale] : [fillTemplate(facts.missed, { write }), facts.stale];
-    }
+    case 'stale':
+      return describeStaleRead(harm.missed, harm.write, context);
     case 'ranTwice':
       return [runSteps.length === 2 ? facts.ranTwice : fillTemplate(facts.ranOften, { count: runSteps.length })];
     case 'lost':
@@ -62,18 +60,33 @@ export function listFactPhrases({ fact, harm, runSteps }: RequestOutcome, contex
   }
 }
 
-/** Names the write that a stale read has missed. An earlier read stands for the write whose value it returned. */
-function nameMissedWrite({ operation, finished }: ClientCall): string | null {
-  if (finished?.result?.ok !== true) return null;
-  if (operation.kind !== 'get') return formatRequestLabel(operation);
+/** Names the write that a stale read has missed, and the earlier read that shows it, if it is a read that does. */
+function describeStaleRead(
+  missed: ClientCall | null,
+  write: Operation | null,
+  context: TextContext,
+): [string, ...string[]] {
+  const { facts } = context.texts.requests;
+  const phrases: [string, ...string[]] = [facts.stale];
+  if (write !== null) phrases.unshift(fillTemplate(facts.missed, { write: formatRequestLabel(write) }));
 
-  const { value } = finished.result;
-  return value === null ? null : formatRequestLabel({ kind: 'set', key: operation.key, value });
+  const result = missed?.operation.kind === 'get' ? missed.finished?.result : undefined;
+  if (missed !== null && result) {
+    const answer = describeAnswer(missed.operation, { kind: 'result', result }, context);
+    phrases.unshift(fillTemplate(facts.afterRead, { stale: phrases[0], answer }));
+  }
+  return phrases;
 }
 
 function describeFact(fact: RequestFact, { texts, name }: TextContext): [string, ...string[]] {
   const { facts } = texts.requests;
   switch (fact.kind) {
+    case 'unsent':
+      return [fact.isWaiting ? facts.unsent : facts.neverSent];
+    case 'unread':
+      return [fact.isWaiting ? facts.unanswered : facts.unread];
+    case 'committed':
+      return fact.failure === null ? [facts.committed] : [facts.failures[fact.failure], facts.unchanged];
     case 'unappended':
       return [fact.isInFlight ? facts.inFlight : facts.unappended];
     case 'stored': {
@@ -82,27 +95,33 @@ function describeFact(fact: RequestFact, { texts, name }: TextContext): [string,
     }
     case 'overwritten':
       if (fact.rival?.kind !== 'client') return [facts.overwritten];
-      return [fillTemplate(facts.overwrittenBy, { rival: formatCommandLabel(fact.rival) }), facts.overwritten];
+      return [
+        fillTemplate(facts.overwrittenBy, { rival: formatRequestLabel(fact.rival.operation) }),
+        facts.overwritten,
+      ];
     case 'read':
       return [fact.isChecked ? facts.read : facts.unchecked];
     case 'readHeld':
     case 'readAnswered':
       return [fillTemplate(facts[fact.kind], { server: name(fact.server) })];
-    case 'committed':
     case 'skipped':
     case 'erased':
-    case 'unread':
       return [facts[fact.kind]];
   }
 }
 
 /** Returns two sentences: `C1 sent x=8 and was told “unknown”.` and `In fact: overwritten by x=9.` */
 export function describeRequest(outcome: RequestOutcome, context: TextContext): [belief: string, fact: string] {
-  const { client, operation, told } = outcome;
+  const { client, operation, told, fact } = outcome;
   const { requests } = context.texts;
+  const unsent = fact.kind === 'unsent' ? requests.unsent[fact.isWaiting ? 'waiting' : 'failed'] : undefined;
   const belief = describeBelief(operation, told, context);
   return [
-    fillTemplate(requests.sentence, { client: context.name(client), command: nameOperation(operation), belief }),
+    fillTemplate(unsent ?? requests.sentence, {
+      client: context.name(client),
+      command: nameOperation(operation),
+      belief,
+    }),
     fillTemplate(requests.inFact, { fact: listFactPhrases(outcome, context)[0] }),
   ];
 }

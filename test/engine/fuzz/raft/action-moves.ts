@@ -101,6 +101,7 @@ export const ACTION_MOVES: { readonly [Kind in ActionKind]: Move } = {
     sample: (context) => [sampleClientCommand(context.run, withJoinedServers(context), context.random)],
   },
   Retry: { percent: 30, sample: retryRequest },
+  TimeOut: { percent: 20, sample: timeOutClient },
   TransferLeadership: { percent: 50, sample: transferLeadership },
   ChangeConfiguration: { percent: 60, sample: changeConfiguration },
   TakeSnapshot: { percent: 15, sample: tell(() => ({ type: 'TakeSnapshot' })) },
@@ -207,6 +208,10 @@ function transferLeadership({ run, random }: MoveContext, server: ServerId): Clu
   const address = findCurrentLeader(run)?.raft.id ?? server;
   const to = address === server ? random.pick(listServerIds(run)) : server;
   return [{ do: 'tell', address, order: { type: 'TransferLeadership', to } }];
+}
+
+function timeOutClient({ spec, random }: MoveContext): ClusterAction[] {
+  return [{ do: 'tell', address: CLIENT_ADDRESS_BASE + random.between(1, spec.clients), order: { type: 'TimeOut' } }];
 }
 
 /** Retries at the server, at the leader or at one of the client's choice. */

@@ -2,6 +2,7 @@ import { isDeepEqual } from '#base/deep-equal.ts';
 import { getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { listClients } from '#engine/safety/history.ts';
 import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import type { Ending, EntryFate } from '#languages/driver/model/fate-types.ts';
 import type { ConditionClaim } from '#languages/driver/model/preconditions/condition.ts';
@@ -9,6 +10,7 @@ import type { Remark } from '#languages/driver/model/remarks.ts';
 import { SCRIPTED_CLIENT_ADDRESS } from '#languages/driver/model/run-driver.ts';
 import { formatLine } from '#languages/script/model/writing/format-instructions.ts';
 import type { Role } from '#raft/server.ts';
+import { isLinearizable, listCalls } from '../../../texts/describe/truth/linearizable.ts';
 import { countsCopies, countsVotes } from './counts.ts';
 import { type Evidence, isMajority, listVoters } from './evidence.ts';
 
@@ -435,6 +437,11 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   // Clients
   noClient: (run) => run.line.spec.clients === 0,
   noRequest: (run) => listSentOperations(run).length === 0,
+  noRead: (run) => listSentOperations(run).every((label) => !label.endsWith('?')),
+  notWaiting: (run) => listClients(run.after.hosts).every(({ pending }) => pending.first === undefined),
+  notRunTwice: (run, { value }) => listSentOperations(run).includes(String(value)),
+  notLinearizable: (run) => !isLinearizable(listCalls(run.after).filter(({ answer }) => answer !== undefined)),
+  isLinearizable: (run) => isLinearizable(listCalls(run.after)),
   notRequested: (run, { value }) => !listSentOperations(run).includes(String(value)),
   request: (run, { remark }) => {
     if (remark.key !== 'request') return false;

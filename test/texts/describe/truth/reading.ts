@@ -21,7 +21,7 @@ export interface Reading<Message extends string = string> {
 const PHRASE_NAMES: ReadonlySet<string> = new Set([
   ...['absences', 'action', 'actions', 'answer', 'cause', 'connections', 'end', 'entry', 'finding', 'given'],
   ...['inputs', 'instead', 'key', 'name', 'operation', 'otherOperation', 'raftAnswer', 'reasons', 'repairs', 'rule'],
-  ...['sentence', 'share', 'source', 'standard', 'value'],
+  ...['belief', 'command', 'fact', 'sentence', 'share', 'source', 'standard', 'value'],
 ]);
 
 const LAST_SEPARATOR = en.and.replace(/\{\w+\}/g, '');

@@ -51,6 +51,7 @@ const PROCEDURES: { readonly [Kind in ActionKind]: Procedure<ActionArguments[Kin
   },
   read: { play: reads.playRead, postcondition: reads.isAnswered },
   retry: { play: retries.retry, postcondition: retries.hasRetried },
+  timeOutClient: { play: retries.timeOutClient, postcondition: retries.hasTimedOut },
   snapshot: { play: commands.takeSnapshot, postcondition: commands.hasSnapshot },
   changeMembers: { play: commands.changeMembers, postcondition: commands.areMembersChanged },
   setMembers: { play: commands.setMembers, postcondition: commands.areMembersSet },

@@ -90,6 +90,7 @@ function waitForQuorum(driver: ScriptDriver, server: ServerId): boolean {
   while (leads(driver, server) && driver.run.nowUs <= untilUs) {
     driver.perform({ do: 'takeTimer', server, timer: HEARTBEAT_TIMER });
     runTransfer(driver, { leader: server, upTo: null, fate: null }, reachable);
+    driver.answerClients();
     driver.dropLeftovers();
   }
   return !leads(driver, server);

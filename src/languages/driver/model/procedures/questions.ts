@@ -15,7 +15,7 @@ import { formatEntry, type KnownEntry } from '../entries.ts';
 import { buildLogTable, findEntryFate } from '../entry-fate.ts';
 import { type EntryFate, isEndingReachable } from '../fate-types.ts';
 import { type Answer, Refusal, type Remark } from '../remarks.ts';
-import { answerClientQuestion } from './answers.ts';
+import { answerClientQuestion, answerIfLinearizable } from './answers.ts';
 import * as checks from './checks.ts';
 import { explainUncommitted } from './commands.ts';
 import { answerIfLogsArePossible } from './possible-logs.ts';
@@ -65,6 +65,7 @@ const QUICK_ANSWERS: {
   showVariable: answerVariable,
   showValue: answerValue,
   showAnswer: answerClientQuestion,
+  isLinearizable: answerIfLinearizable,
   expect: checkCondition,
   whoCanWin: (driver) => driver.remarks.push(...explainWhoCanWin(driver)),
   canWin: answerCanWin,

@@ -1,18 +1,24 @@
 import type { InstructionArguments } from '#analysis/questions/instructions.ts';
 import { at } from '#base/assert.ts';
+import { isWaitingForReply } from '#engine/cluster/client.ts';
 import type { ClusterEnvelope, PendingOperation } from '#engine/cluster/types.ts';
 import { findUnconfirmedRequest } from '#engine/cluster/unconfirmed-request.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { ScriptDriver } from '../driver.ts';
+import type { KnownEntry } from '../entries.ts';
 import { Refusal, type Remark } from '../remarks.ts';
 import { SCRIPTED_CLIENT_ADDRESS } from '../run-driver.ts';
-import { commitEntry, getClient } from './commands.ts';
+import { append, commitEntry, getClient } from './commands.ts';
 import { explainValue, findResult, serveDirectRead } from './reads.ts';
 
-/** The line in which the client sends a request again. It has happened once that is sent, whatever the answer is. */
+/** The lines in which the client gives up or tries again. A retry has happened once it is sent, whatever the answer is. */
 
-export function retry(driver: ScriptDriver, { server }: InstructionArguments['retry']): void {
+export function retry(driver: ScriptDriver, { server, entry }: InstructionArguments['retry']): void {
   const call = findUnconfirmedRequest(getClient(driver));
+  const isOfCall = ({ command }: KnownEntry): boolean =>
+    command.kind === 'client' && command.operation === call?.operation;
+  if (entry !== undefined && !driver.entries.list(entry).some(isOfCall))
+    return append(driver, { server, entries: [entry], term: null });
   if (call === null) throw new Refusal({ key: 'nothingToRetry' });
   driver.requireRunning(server);
 
@@ -37,7 +43,16 @@ export function retry(driver: ScriptDriver, { server }: InstructionArguments['re
 }
 
 export function hasRetried({ events }: ScriptDriver): boolean {
-  return events.some(({ fact }) => fact.type === 'OperationRetried');
+  return events.some(({ fact }) => fact.type === 'OperationRetried' || fact.type === 'OperationStarted');
+}
+
+export function timeOutClient(driver: ScriptDriver): void {
+  if (!isWaitingForReply(getClient(driver))) throw new Refusal({ key: 'notWaiting' });
+  driver.perform({ do: 'tell', address: SCRIPTED_CLIENT_ADDRESS, order: { type: 'TimeOut' } });
+}
+
+export function hasTimedOut({ events }: ScriptDriver): boolean {
+  return events.some(({ fact }) => fact.type === 'OperationFinished');
 }
 
 /** Returns the server that has accepted the request, or null if none has. */

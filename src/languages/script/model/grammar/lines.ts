@@ -514,7 +514,7 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
     ],
   },
   retry: {
-    examples: ['the client retries', 'the client retries at B'],
+    examples: ['the client retries', 'the client retries at B', 'the client sends x+1 to A again'],
     meaning:
       'The client sends its [latest unconfirmed request](#retries-and-sessions) again, by default to the leader, which commits and answers it if it can.',
     forms: [
@@ -524,6 +524,25 @@ export const LINES: { readonly [Kind in InstructionKind]: LineDefinition<Kind> }
         ],
         toInstructions: forEachSubject((server, { fate }) => ({ kind: 'retry', server, fate })),
         isRepeatable: true,
+      },
+      {
+        spellings: [
+          `${CLIENT} (send|write|submit|propose) {entries} ((to|at|on|via) {server}|<byLeader>) ~again ${CLIENT_FATE}`,
+          `${CLIENT} (send|write|submit|propose) {entries} ~again (to|at|on|via) {server} ${CLIENT_FATE}`,
+        ],
+        toInstructions: ({ subjects, entries, fate }) =>
+          subjects.flatMap((server) => entries.map((entry) => ({ kind: 'retry', server, entry, fate }))),
+        isRepeatable: true,
+      },
+    ],
+  },
+  timeOutClient: {
+    examples: ['the client times out'],
+    meaning: 'The client stops waiting for its latest request, and does not know whether it has taken effect.',
+    forms: [
+      {
+        spellings: [`${CLIENT} (time out|~give ~up|~stop ~waiting)`],
+        toInstructions: () => [{ kind: 'timeOutClient' }],
       },
     ],
   },

@@ -21,6 +21,7 @@ const WIN_NEXT = '(win [[an] [next] election]|become [next|new] leader|(be|get) 
 const BE_NEXT_LEADER = 'be [next|new] leader';
 const CLIENT = '(client|c1)';
 const ABOUT = '[(~about|for|to) {entries}]';
+const WHAT_WAS_TOLD = `what (be ${CLIENT} ~told|has ${CLIENT} ~been ~told|~did ${CLIENT} (get|receive|~hear))`;
 const CAN_WIN = `[still] (${WIN_NEXT}|${BE_NEXT_LEADER})`;
 
 /** The part of the table of lines that checks or asks something. */
@@ -184,19 +185,48 @@ export const QUESTION_LINES: { readonly [Kind in keyof QuestionArguments]: LineD
     ],
   },
   showAnswer: {
-    examples: ['what was the client told?', 'what was the client told about x=1?', 'did the client get a reply?'],
+    examples: [
+      'what was the client told?',
+      'what was the client told about x=1?',
+      'what did the client read?',
+      'did the client get a reply?',
+      'was x+1 applied twice?',
+    ],
     meaning:
       "Gives the answer to the client's latest request, or to the one named, and what has happened to that request in fact.",
     forms: [
       {
+        spellings: [`${WHAT_WAS_TOLD} ${ABOUT} <question>`],
+        toInstructions: ({ entries }) => [{ kind: 'showAnswer', entries }],
+      },
+      {
+        spellings: [`${WHAT_WAS_TOLD} (~about|for) (get|[its] read of) {key} <question>`],
+        toInstructions: ({ key }) => [{ kind: 'showAnswer', entries: [], read: { key } }],
+      },
+      {
+        spellings: [`what (~did|does|has) ${CLIENT} read <question>`],
+        toInstructions: () => [{ kind: 'showAnswer', entries: [], read: {} }],
+      },
+      {
         spellings: [
-          `what (be ${CLIENT} ~told|has ${CLIENT} ~been ~told|~did ${CLIENT} (get|receive|~hear)) ${ABOUT} <question>`,
+          `(be {entries} (~applied|~executed|~run)|(~did|has) {entries} ~run) (~twice|~more ~than ~once) <question>`,
         ],
-        toInstructions: ({ entries }) => [{ kind: 'showAnswer', entries, asksIfAny: false }],
+        toInstructions: ({ entries }) => [{ kind: 'showAnswer', entries, asks: 'ranTwice' }],
       },
       {
         spellings: [`(~did|does|has) ${CLIENT} (get|receive) [a|an] (reply|response|answer) ${ABOUT} [yet] <question>`],
-        toInstructions: ({ entries }) => [{ kind: 'showAnswer', entries, asksIfAny: true }],
+        toInstructions: ({ entries }) => [{ kind: 'showAnswer', entries, asks: 'anyReply' }],
+      },
+    ],
+  },
+  isLinearizable: {
+    examples: ['is the history linearizable?'],
+    meaning:
+      'Says whether one order of the requests explains all that the client was told. If none does, it names a request that went wrong.',
+    forms: [
+      {
+        spellings: ['be [~this] (~history|~run) (~linearizable|~linearisable) <question>'],
+        toInstructions: () => [{ kind: 'isLinearizable' }],
       },
     ],
   },

@@ -35,6 +35,9 @@ const ADVERBS = new Map<string, Adverb['kind']>([
 /** A line means the same without these words, except in the phrases of `carriesMeaning`. */
 const IGNORED_WORDS = ['the', 'now', 'also', 'both', 'again', 'finally', 'immediately', 'successfully', 'meanwhile'];
 
+/** The start of a clause in which "again" makes a retry of what would be a new request. */
+const CLIENT_SENDS = /\b(?:client|c1) +(?:send|sent|submit|writ|wrote|propos)\w* +(?:(?!\b(?:and|then|but)\b)[^,;])+$/i;
+
 const ALPHANUMERIC = String.raw`[\p{L}\p{N}_]+`;
 const ASSIGNMENT = `${ALPHANUMERIC} *(?::=|=|<-|←) *[-−]?${ALPHANUMERIC}(?:[.-]${ALPHANUMERIC})*`;
 const INCREMENT = String.raw`\p{L}[\p{L}\p{N}_]* *\+=? *\d+(?![\p{L}\p{N}_])`;
@@ -103,6 +106,7 @@ export function isAdverbOrIgnored(word: string): boolean {
 function carriesMeaning(before: string, rest: string): boolean {
   const [word, next = ''] = rest.toLowerCase().split(/ +/, 2);
   if (word === 'the') return /\bcommit\w* +$/i.test(before) && parseCount(next) !== null;
+  if (/^again\b/.test(word ?? '')) return CLIENT_SENDS.test(before);
   if (word === 'both') return /(?:\bnot|n['’]t) +$/i.test(before);
   return ADJECTIVE.test(rest);
 }

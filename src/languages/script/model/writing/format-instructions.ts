@@ -6,6 +6,7 @@ import type {
 } from '#analysis/questions/instructions.ts';
 import { getFate, type MessageFate } from '#analysis/questions/message-fates.ts';
 import { formatCommand, formatCommandLabel } from '#engine/cluster/command-text.ts';
+import { LEADER_PLACEHOLDER } from '#engine/simulation/types.ts';
 import type { Command } from '#raft/command.ts';
 import type { ServerId } from '#raft/configuration.ts';
 
@@ -36,7 +37,8 @@ export function formatLine(instructions: readonly PlannedInstruction[], name: (s
   let subject: ServerId | null = null;
 
   for (const instruction of instructions) {
-    const server = 'server' in instruction && instruction.kind !== 'set' ? instruction.server : null;
+    const server =
+      'server' in instruction && instruction.kind !== 'set' && instruction.kind !== 'retry' ? instruction.server : null;
     const predicate = formatPredicate(instruction, name) + formatFate(getFate(instruction));
     clauses.push(server === null || server === subject ? predicate : `${name(server)} ${predicate}`);
     subject = server;
@@ -89,6 +91,10 @@ function formatPredicate(instruction: PlannedInstruction, name: (server: ServerI
       return `changes the members to ${list(instruction.others, ' ')}`;
     case 'commit':
       return `commits${formatEntries(instruction.entries)}${phrase('with', instruction.others)}`;
+    case 'timeOutClient':
+      return 'the client times out';
+    case 'retry':
+      return `the client retries${instruction.server === LEADER_PLACEHOLDER ? '' : ` at ${name(instruction.server)}`}`;
     case 'heal':
       return 'heal';
     case 'restartOrHeal':

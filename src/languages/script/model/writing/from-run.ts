@@ -157,6 +157,8 @@ function toOrderInstruction(
   if ('operation' in order) return toCommandInstruction(order.server ?? LEADER_PLACEHOLDER, order.operation);
   if (!('type' in order)) return null;
   if (order.type === 'Edit') return { kind: 'set', server: address, edit: order.edit };
+  if (order.type === 'TimeOut') return { kind: 'timeOutClient' };
+  if (order.type === 'Retry') return { kind: 'retry', server: order.server ?? LEADER_PLACEHOLDER };
   if (order.type === 'TakeSnapshot') return { kind: 'snapshot', server: address };
   if (order.type === 'TransferLeadership') return { kind: 'handOver', server: address, other: order.to };
   if (order.type !== 'ChangeConfiguration') return null;

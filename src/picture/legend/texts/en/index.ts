@@ -103,6 +103,11 @@ export const markKinds = {
     name: 'Client does not know',
     sentence: 'The client has no definite answer. The line ends with a stroke once the client has stopped waiting.',
   },
+  requestDecided: {
+    name: 'Write decided',
+    sentence:
+      'This event commits the write, often before any server knows. Or it commits a rival that rules the write out.',
+  },
   requestRun: { name: 'Request runs', sentence: 'The first server runs the command here, or answers the read.' },
   requestErased: { name: 'Request erased', sentence: 'The last copy of the command is removed from the logs here.' },
   missedWrite: {

@@ -73,6 +73,10 @@ const markKinds = {
   inFact: { name: '实际情况', sentence: '到目前为止这个请求的实际结果。红色表示对客户端的保证被违反了。' },
   answered: { name: '已应答的请求', sentence: '从发送请求到收到应答的时间。' },
   uncertain: { name: '客户端不知道结果', sentence: '客户端没有得到明确的应答。客户端不再等待时，这条线以竖线结束。' },
+  requestDecided: {
+    name: '写入已成定局',
+    sentence: '这个事件提交了写入，此时往往还没有服务器知道；或者它提交了另一个条目，排除了这次写入。',
+  },
   requestRun: { name: '执行请求', sentence: '第一台服务器在这里执行命令，或者应答读请求。' },
   requestErased: { name: '请求被移除', sentence: '这条命令的最后一份副本在这里从日志中移除。' },
   missedWrite: { name: '漏掉的写入', sentence: '这个请求在读请求发出之前就得到了应答，所以读请求本应看到它的值。' },

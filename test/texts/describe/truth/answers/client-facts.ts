@@ -1,4 +1,5 @@
 import { openClusterRun } from '#engine/cluster/cluster.ts';
+import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { WireMessage } from '#engine/cluster/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { en } from '#texts/en/index.ts';
@@ -48,7 +49,27 @@ function hasLostReply(at: Answer, client: number, index: number, server: number,
   return hasReplied && !pending.some(isReply) && !steps.some(({ received }) => received !== null && isReply(received));
 }
 
+/** Whether the cell "in fact" fits the logs and the network. The rows of requests have a reference model of their own. */
+function fitsRequest(at: Answer, phrase: string): boolean {
+  const { facts } = en.requests;
+  const { operation } = at.client?.pending.get(at.request) ?? {};
+  const holders = listRaftStates(at.world).filter(({ log }) =>
+    log.toArray().some(({ command }) => command.kind === 'client' && command.operation === operation),
+  );
+  const count = /^on (\d+) of/.exec(phrase)?.[1];
+
+  if (count !== undefined) return holders.length > 0 && Number(count) <= holders.length;
+  if (phrase === facts.inFlight) return messagesInFlight(at.world).some(({ message }) => isAbout(at, message));
+  if (phrase === facts.unsent) return operation === undefined;
+  const isInNoLog = [facts.unappended, facts.overwritten, facts.erased].some((words) => phrase.startsWith(words));
+  // The requests of a repeated action share their operation, so a log may have another one's.
+  const isRepeated = at.spec.actions.some(({ place }) => 'repeat' in place);
+  return isInNoLog ? holders.length === 0 || isRepeated : operation !== undefined;
+}
+
 export const CLIENT_FACTS: readonly MessageFact<Answer>[] = [
+  fact([en.requests.sentence, en.requests.unsent.waiting], (at, { client }) => isWaiting(at, client)),
+  fact(en.requests.inFact, (at, _, words) => fitsRequest(at, words.fact)),
   fact(notHappened.answer, (at, { client, request }) => isWaiting(at, client) && request === at.request),
   fact([conditions.waiting, conditions.again, conditions.never], (at, { client }) => isWaiting(at, client)),
 
