@@ -3,7 +3,7 @@ import { downloadFile, titleToFileName } from '#page/sharing/save-file.ts';
 import { formatWorkFile } from '#page/sharing/work-file.ts';
 import { appStore } from '#page/store/store.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
-import { hashLecture, NO_LECTURES, writeLectures } from './lecture-storage.ts';
+import { hashLecture, NO_LECTURES, readLectures, writeLectures } from './lecture-storage.ts';
 import { lectureStore, type SavedLecture } from './saved-lectures.ts';
 import { getLectureTexts } from './texts/index.ts';
 
@@ -12,11 +12,21 @@ import { getLectureTexts } from './texts/index.ts';
  * so it has everything: speaker notes, comments, waiting what-ifs and items that this version cannot read.
  */
 
+export function formatBackup(lecture: SavedLecture, backedUp: readonly string[] = []): string {
+  const lectures = writeLectures({ ...NO_LECTURES, lectures: [lecture], backedUp });
+  return formatWorkFile({ page: 'teach', work: { lectures } });
+}
+
+/** Returns the lecture of a text that `formatBackup` has written. */
+export function readBackup(text: string): SavedLecture | undefined {
+  const { work } = JSON.parse(text) as { readonly work: { readonly lectures: string } };
+  return readLectures(work.lectures).lectures[0];
+}
+
 export function saveBackup(lecture: SavedLecture): void {
   const hash = hashLecture(lecture);
-  const lectures = writeLectures({ ...NO_LECTURES, lectures: [lecture], backedUp: [hash] });
   const name = `${titleToFileName(lecture.title) || 'lecture'}-backup.raftlight.json`;
-  downloadFile(name, formatWorkFile({ page: 'teach', work: { lectures } }), 'application/json');
+  downloadFile(name, formatBackup(lecture, [hash]), 'application/json');
 
   lectureStore.update((store) => {
     const current = store.lectures.map(hashLecture);

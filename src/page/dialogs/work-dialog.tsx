@@ -39,7 +39,7 @@ const KINDS = {
   scripts: { list: savedScripts, fileName: 'script.raft' },
   scenes: { list: savedScenes, fileName: 'scene.json' },
   rules: { list: savedRules, fileName: 'rule.txt' },
-  playlists: { list: savedPlaylists, fileName: 'lecture.raftlight.json' },
+  playlists: { list: savedPlaylists, fileName: 'lecture-backup.raftlight.json' },
   notes: { list: savedNotes, fileName: 'note.txt' },
 };
 

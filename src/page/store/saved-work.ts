@@ -137,7 +137,7 @@ export const savedScenes = createList(createStorage('scenes'));
 
 export const savedRules = createList(createStorage('typedRules'));
 
-/** The lectures and items that were deleted or overwritten. The text of one is its file. */
+/** The lectures and items that were deleted or overwritten. The text of one is its backup. */
 export const savedPlaylists = createList(createStorage('formerPlaylists'));
 
 /** Drafts of links, each with all its notes. One is saved on every keystroke, and removed when its link is copied. */

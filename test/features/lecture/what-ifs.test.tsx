@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
 import Contents from '#features/lecture/contents.tsx';
 import EditorScreen from '#features/lecture/editor/editor-screen.tsx';
-import { keepWhatIf, selectStops } from '#features/lecture/editor/item-edits.ts';
-import { editCopy } from '#features/lecture/editor/lectures.ts';
+import { keepWhatIf, removeEntry, selectStops, writeWhatIf } from '#features/lecture/editor/item-edits.ts';
+import { deleteLecture, editCopy, editFormerLecture } from '#features/lecture/editor/lectures.ts';
 import { openEntry } from '#features/lecture/editor/open-entry.ts';
 import { listProgressKeys } from '#features/lecture/item-progress.ts';
 import LecturePosition from '#features/lecture/lecture-position.tsx';
@@ -25,6 +25,7 @@ import { getDisplayedQuestion, submitGuess } from '#page/scene/quiz.ts';
 import { openUrlHash } from '#page/sharing/open-link.ts';
 import { buildLectureHash, buildLinkHash } from '#page/sharing/share.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
+import { savedPlaylists } from '#page/store/saved-work.ts';
 import { getRunStops } from '#page/store/scene/scene-stops.ts';
 import { type Lecture, NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
@@ -264,4 +265,17 @@ it('marks a what-if whose stop is outside the range, and offers it last until th
   await click(author.leaveAtStop);
   expect(savedItems()[0]?.whatIfs).toMatchObject([{ stop: 3 }]);
   expect(screen.queryByText(author.stopLost)).toBeNull();
+});
+
+it.each([
+  ['its item is removed', () => removeEntry(savedEntry().key, '')],
+  ['its lecture is deleted', () => deleteLecture(saved())],
+])('keeps a waiting what-if in "Your work" when %s, and it still waits once that is opened', async (_, remove) => {
+  await keepOne(1);
+  writeWhatIf(savedEntry().key, at(savedEntry().waiting, 0).id, 'outcome', 'My own words');
+  await remove();
+
+  await editFormerLecture(at(savedPlaylists.get(), 0).text);
+  expect(savedEntry().waiting).toMatchObject([{ outcome: 'My own words' }]);
+  expect(formatPlaylistFile(toLecture(saved()))).not.toContain('My own words');
 });

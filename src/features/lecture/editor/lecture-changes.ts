@@ -12,9 +12,8 @@ import {
 } from '#page/store/saved-work.ts';
 import { appStore } from '#page/store/store.ts';
 import type { History, RecordChange, RecordKind } from '#page/store/types.ts';
-import type { Lecture } from '#scenario/library/playlist.ts';
-import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
+import { formatBackup } from '../backups.ts';
 import { getLectureName } from '../lecture-names.ts';
 import { findSavedLecture, type LectureEntry, type SavedLecture, toLecture, updateLecture } from '../saved-lectures.ts';
 import { getLectureTexts } from '../texts/index.ts';
@@ -85,22 +84,21 @@ function keepCopy(list: PieceList, id: string, after: PieceContent): void {
   editRecord(list, { id, before: NO_CONTENT, after }, 'skip');
 }
 
-function keepEntries(id: string, lecture: Lecture): void {
-  const title = getLectureName(lecture, appStore.getState().language);
-  if (lecture.list.length > 0) keepCopy(savedPlaylists, id, { text: formatPlaylistFile(lecture), title });
-}
-
-/** Keeps a lecture that is about to be deleted or overwritten. */
+/** Keeps the backup of a lecture that is about to be deleted or overwritten. */
 export function keepLecture(lecture: SavedLecture): void {
-  keepEntries(lecture.id, toLecture(lecture));
+  if (lecture.entries.length === 0 && lecture.unreadable === undefined) return;
+  const title = getLectureName(toLecture(lecture), appStore.getState().language);
+  keepCopy(savedPlaylists, lecture.id, { text: formatBackup(omit(lecture, 'followsPlaylist')), title });
 }
 
 /** Keeps what only this entry holds, because undo does not last. */
-export function keepEntry({ key, item }: LectureEntry): void {
-  const { slide, own, whatIfs } = item;
+export function keepEntry(entry: LectureEntry): void {
+  const { key, item, waiting } = entry;
+  const { slide, own, whatIfs = [] } = item;
+  const [whatIf] = [...whatIfs, ...waiting];
   const hasSlideText = slide !== undefined && slide.title + slide.text + (slide.markdown ?? '') !== '';
-  if (hasSlideText || whatIfs !== undefined)
-    keepEntries(key, { title: slide?.title ?? whatIfs?.[0]?.title, list: [item] });
+  if (hasSlideText || whatIf !== undefined)
+    keepLecture({ id: key, title: slide?.title ?? whatIf?.title ?? '', entries: [entry] });
   if (own !== undefined) keepScene(key, own.scenario);
 }
 

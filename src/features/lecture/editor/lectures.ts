@@ -1,6 +1,9 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
+import { omit } from '#base/omit.ts';
+import { ok } from '#base/result.ts';
 import { estimateMinutes, listScenarioStops } from '#page/scene/own-scene.ts';
 import { getActiveLecture } from '#page/scene/playlist.ts';
+import { isWorkFile } from '#page/sharing/work-file.ts';
 import { appStore } from '#page/store/store.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { canonicalScenario } from '#scenario/format.ts';
@@ -9,7 +12,7 @@ import { type Lecture, MAX_PLAYLIST_LENGTH, type PlaylistItem, type SceneItem } 
 import { parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { MAX_ITEM_MINUTES, MAX_TITLE_LENGTH } from '#scenario/library/playlist-schema.ts';
 import type { Scenario } from '#scenario/types.ts';
-import { askForLastingStorage } from '../backups.ts';
+import { askForLastingStorage, readBackup } from '../backups.ts';
 import { findReadyMade, getLectureName } from '../lecture-names.ts';
 import {
   addLecture,
@@ -34,13 +37,16 @@ import { requestTextFocus } from './scene-edits.ts';
 
 /** Creates, copies and deletes whole lectures, and adds to one from outside the editor. */
 
-/** Saves a new lecture. One that comes from another browser keeps its ID, so that its students keep their ticks. */
-function createLecture(lecture: Lecture): SavedLecture {
+/**
+ * Saves a new lecture. One that comes from another browser keeps its ID, so that its students keep their ticks. Its
+ * backup adds what a link or a file lacks.
+ */
+function createLecture(lecture: Lecture, backup?: SavedLecture): SavedLecture {
   // An empty lecture of the user's own stays, since another tab may have it open.
   for (const saved of getSavedLectures())
     if (saved.borrowedFrom !== undefined && isBlank(saved)) removeLecture(saved.id);
 
-  const saved = toSavedLecture(lecture);
+  const saved = { ...toSavedLecture(lecture), ...(backup && omit(backup, 'id', 'version', 'borrowedFrom')) };
   addLecture(saved);
   return saved;
 }
@@ -63,17 +69,21 @@ export async function editCopy(lecture: Lecture): Promise<void> {
   await openEntry(createLecture({ ...lecture, id, title }).id);
 }
 
-/** Opens a lecture or a playlist of "Your work" as one of the user's lectures. */
+/** Opens a lecture of "Your work" as one of the user's. Its text is a backup or, from older releases, a lecture's file. */
 export async function editFormerLecture(text: string): Promise<void> {
-  const former = parsePlaylistFile(text);
+  const backup = isWorkFile(text) ? readBackup(text) : undefined;
+  const former = backup === undefined ? parsePlaylistFile(text) : ok(toLecture(backup));
   if (!former.ok) {
     appStore.getState().setNotice({ kind: 'problem', text: former.error });
     return;
   }
 
   const { title = '', list } = former.value;
-  const known = listOwnLectures().find((own) => own.title === title && isDeepEqual(toLecture(own).list, list));
-  await openEntry((known ?? createLecture(former.value)).id);
+  const isSame = (own: SavedLecture): boolean =>
+    own.title === title &&
+    (backup === undefined ? isDeepEqual(toLecture(own).list, list) : isDeepEqual(own.entries, backup.entries));
+  const lecture = listOwnLectures().find(isSame) ?? createLecture(former.value, backup);
+  await openEntry(lecture.id);
 }
 
 export function deleteLecture(lecture: SavedLecture): void {
