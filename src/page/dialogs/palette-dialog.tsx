@@ -1,5 +1,6 @@
 import { LIBRARY } from 'virtual:library';
 import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useState } from 'react';
+import { at } from '#base/assert.ts';
 import { msToUs, parseDurationMs } from '#base/time.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import type { World } from '#engine/cluster/types.ts';
@@ -19,7 +20,7 @@ import { takeTypedAhead } from '../input/type-ahead.ts';
 import { describeMenuTarget } from '../menus/target-name.ts';
 import { openSceneAside } from '../scene/interrupt-lecture.ts';
 import { toSceneEntry } from '../search/scene-entries.ts';
-import { SearchIndex } from '../search/search-index.ts';
+import { compareMatches, SearchIndex } from '../search/search-index.ts';
 import { useLibrarySearch } from '../search/use-search.ts';
 import type { CommandContext, UiCommand } from '../store/command.ts';
 import { createCommand, createCommandContext, isEnabled, replayBlockedReason, withOptions } from '../store/command.ts';
@@ -48,7 +49,6 @@ export default function CommandPaletteDialog() {
   useLayoutEffect(() => takeTypedAhead(setQuery), []);
 
   const items = useMemo(() => paletteItems(world, appStore.getState()), [world]);
-  const [searchItems] = useState(createPaletteSearch);
   const named = searchItems(items, query, appStore.getState());
   const isNumber = named.found[0]?.palette === 'event';
   const library = useLibrarySearch(isNumber ? '' : query);
@@ -264,46 +264,59 @@ function sortEnabledFirst(items: readonly PaletteItem[]): PaletteItem[] {
   return [...items].sort((a, b) => Number(isEnabled(b)) - Number(isEnabled(a)));
 }
 
-function toDocument(item: PaletteItem, texts: Texts): SearchDocument & { readonly key: string } {
-  const { label, titles = [label], topics = [], summary = [], body = [], palette: category = 'action' } = item;
-  const boost = item.boost ?? (category === 'action' ? ACTION_BOOST : 1);
-  const description = describeItem(item, texts);
-  return {
-    key: [label, description, ...topics].join('\n'),
-    titles,
-    topics,
-    summary,
-    body: [...body, description],
-    boost,
-  };
+interface ItemDocument extends SearchDocument {
+  /** Equal for documents with the same texts. */
+  readonly key: string;
 }
 
-/**
- * Creates a search for the items that have all words of a query. It needs no download, so Enter works at once. During
- * playback the items change with every event, so it keeps its index and adds only the new ones.
- */
-export function createPaletteSearch() {
-  const index = new SearchIndex<ReturnType<typeof toDocument>>();
-  const indexedKeys = new Set<string>();
+function toDocument(item: PaletteItem, texts: Texts): ItemDocument {
+  const { label, titles = [label], topics = [], summary = [], body = [], palette: category = 'action' } = item;
+  const boost = item.boost ?? (category === 'action' ? ACTION_BOOST : 1);
+  const document = { titles, topics, summary, body: [...body, describeItem(item, texts)], boost };
+  return { ...document, key: JSON.stringify(document) };
+}
 
-  return (items: readonly PaletteItem[], query: string, store: AppStore): { found: PaletteItem[]; isNear: boolean } => {
-    if (query.trim() === '') return { found: sortEnabledFirst(items), isNear: false };
+/** The items of the last search. Few of them change with an event, or from one opening of the palette to the next. */
+const itemIndex = new SearchIndex<ItemDocument>();
+const indexIdsByKey = new Map<string, number>();
 
-    const itemsByKey = new Map<string, PaletteItem[]>();
-    for (const item of items) {
-      const document = toDocument(item, getTexts(store.language));
-      if (!indexedKeys.has(document.key)) index.add(document);
-      indexedKeys.add(document.key);
-      itemsByKey.set(document.key, [...(itemsByKey.get(document.key) ?? []), item]);
-    }
+/** Makes the index hold exactly these documents, so that earlier searches do not affect the ranking. */
+function updateItemIndex(documents: readonly ItemDocument[]): void {
+  for (const document of documents) {
+    if (!indexIdsByKey.has(document.key)) indexIdsByKey.set(document.key, itemIndex.add(document));
+  }
 
-    const numbers = numberItems(query, store);
-    const { matches, isNear } = index.search(query, { isNameLookup: true });
-    const found = matches
-      .filter(({ hasAllWords }) => hasAllWords)
-      .flatMap(({ document }) => itemsByKey.get(document.key) ?? []);
-    return { found: [...numbers, ...sortEnabledFirst(found)], isNear: isNear && numbers.length === 0 };
-  };
+  const keys = new Set(documents.map(({ key }) => key));
+  for (const [key, id] of indexIdsByKey) {
+    if (keys.has(key)) continue;
+    itemIndex.remove(id);
+    indexIdsByKey.delete(key);
+  }
+}
+
+/** Finds the items that have all words of a query. It needs no download, so Enter works at once. */
+export function searchItems(
+  items: readonly PaletteItem[],
+  query: string,
+  store: AppStore,
+): { found: PaletteItem[]; isNear: boolean } {
+  if (query.trim() === '') return { found: sortEnabledFirst(items), isNear: false };
+
+  const texts = getTexts(store.language);
+  const documents = items.map((item) => toDocument(item, texts));
+  updateItemIndex(documents);
+
+  const { matches, isNear } = itemIndex.search(query, { isNameLookup: true });
+  const matchesByKey = new Map(matches.map((match) => [match.document.key, match]));
+  const matched = items.flatMap((item, position) => {
+    const match = matchesByKey.get(at(documents, position).key);
+    return match?.hasAllWords === true ? { item, match } : [];
+  });
+  // Items that match equally well keep their order.
+  const found = matched.sort((a, b) => compareMatches(a.match, b.match)).map(({ item }) => item);
+
+  const numbers = numberItems(query, store);
+  return { found: [...numbers, ...sortEnabledFirst(found)], isNear: isNear && numbers.length === 0 };
 }
 
 /** The library's results arrive later. They go last, so that the selected row stays what it is. */

@@ -34,6 +34,9 @@ const MIN_SCORE_SHARE = 0.3;
 /** A result that lacks some words also needs this share of the first score, so that a group can be empty. */
 const MIN_OVERALL_SHARE = 0.05;
 
+/** By language and entries. Indexing takes about a second, and its result does not depend on the page. */
+const completeSearches = new Map<string, LibrarySearch['search']>();
+
 /** Indexes the scenes and the features' entries, in English and in `language`. */
 export async function loadLibrarySearch(language: Language, features: readonly Feature[]): Promise<LibrarySearch> {
   const messages = await Promise.allSettled([loadTexts(language)]);
@@ -48,25 +51,31 @@ export async function loadLibrarySearch(language: Language, features: readonly F
   const featureEntries = others.filter((result) => result.status === 'fulfilled').flatMap(({ value }) => value);
 
   const all: SearchEntry[] = [...sceneEntries, ...listBeliefEntries(language), ...featureEntries];
+  const isPartial = [...messages, scenes, ...others].some(({ status }) => status === 'rejected');
+
+  const key = [language, isPartial, ...all.map(({ id }) => id)].join();
+  const search = completeSearches.get(key) ?? (await createSearch(all));
+  if (!isPartial) completeSearches.set(key, search);
+  return { search, isPartial };
+}
+
+async function createSearch(all: readonly SearchEntry[]): Promise<LibrarySearch['search']> {
   const entries = all.filter(({ kind }) => kind !== 'manual');
   const index = await runJob(buildIndex(entries));
   const manualIndex = await runJob(buildIndex(all.filter(({ kind }) => kind === 'manual')));
 
-  return {
-    isPartial: [...messages, scenes, ...others].some(({ status }) => status === 'rejected'),
-    search: (query, kind) => {
-      const { matches, isNear } = index.search(query);
-      const candidates = entries.filter((entry) => kind === undefined || entry.kind === kind);
-      const rated = applyRatings(candidates, matches, query);
-      // An entry that recognizes the query, such as the name of a test, needs none of its words.
-      const isRecognized = (rated[0]?.document.rate?.(query).bonus ?? 0) > 0;
-      return {
-        entries: arrangeResults(rated),
-        manual: findHeadings(manualIndex, query),
-        isNear: isNear && !isRecognized,
-        lacksWords: rated[0]?.hasAllWords === false,
-      };
-    },
+  return (query, kind) => {
+    const { matches, isNear } = index.search(query);
+    const candidates = entries.filter((entry) => kind === undefined || entry.kind === kind);
+    const rated = applyRatings(candidates, matches, query);
+    // An entry that recognizes the query, such as the name of a test, needs none of its words.
+    const isRecognized = (rated[0]?.document.rate?.(query).bonus ?? 0) > 0;
+    return {
+      entries: arrangeResults(rated),
+      manual: findHeadings(manualIndex, query),
+      isNear: isNear && !isRecognized,
+      lacksWords: rated[0]?.hasAllWords === false,
+    };
   };
 }
 

@@ -1,5 +1,5 @@
 import MiniSearch from 'minisearch';
-import { at } from '#base/assert.ts';
+import { assert, at } from '#base/assert.ts';
 import type { SearchDocument } from '../store/search-entry.ts';
 import { dropStopWords, parseWords, stem, tokenize, type Word } from './words.ts';
 
@@ -35,8 +35,10 @@ const PAIR_MARK = '+';
 
 /** A full-text index that ranks by BM25, with exact titles and topics first. */
 export class SearchIndex<Document extends SearchDocument> {
-  private readonly documents: (ExactNames & { readonly document: Document })[] = [];
-  private readonly knownTerms = new Set<string>();
+  private readonly entries = new Map<number, IndexEntry<Document>>();
+  private nextId = 0;
+  /** How often each term occurs in the documents. */
+  private readonly termCounts = new Map<string, number>();
   private readonly index = new MiniSearch({
     fields: Object.keys(FIELD_BOOSTS),
     tokenize: (terms) => terms.split(' '),
@@ -44,7 +46,8 @@ export class SearchIndex<Document extends SearchDocument> {
     searchOptions: { boost: FIELD_BOOSTS, maxFuzzy: 2 },
   });
 
-  add(document: Document): void {
+  /** Returns the ID by which the document can be removed. */
+  add(document: Document): number {
     const { titles, topics = [], summary = [], body = [] } = document;
     const names = [...new Set([...titles, ...topics])];
 
@@ -55,15 +58,39 @@ export class SearchIndex<Document extends SearchDocument> {
     const summaryTerms = [...nameTerms, ...listTerms(summary)];
     const allTerms = [...summaryTerms, ...listTerms(body)];
 
-    const id = this.documents.length;
-    this.index.add({ id, names: nameTerms.join(' '), summary: summaryTerms.join(' '), all: allTerms.join(' ') });
-    this.documents.push({
+    const id = this.nextId++;
+    const fields = { names: nameTerms.join(' '), summary: summaryTerms.join(' '), all: allTerms.join(' ') };
+    this.index.add({ id, ...fields });
+    this.entries.set(id, {
       document,
+      fields,
       titles: titles.map(toPhrase),
       topics: topics.map(toPhrase),
       topicKeys: names.map(toTopicKey),
     });
-    for (const term of allTerms) this.knownTerms.add(term);
+    this.countTerms(allTerms, 1);
+    return id;
+  }
+
+  remove(id: number): void {
+    const { fields } = this.getEntry(id);
+    this.index.remove({ id, ...fields });
+    this.entries.delete(id);
+    this.countTerms(fields.all.split(' '), -1);
+  }
+
+  private getEntry(id: number): IndexEntry<Document> {
+    const entry = this.entries.get(id);
+    assert(entry !== undefined, 'the document must be in the index');
+    return entry;
+  }
+
+  private countTerms(terms: readonly string[], change: 1 | -1): void {
+    for (const term of terms) {
+      const count = (this.termCounts.get(term) ?? 0) + change;
+      if (count > 0) this.termCounts.set(term, count);
+      else this.termCounts.delete(term);
+    }
   }
 
   /**
@@ -79,7 +106,7 @@ export class SearchIndex<Document extends SearchDocument> {
     const expandable = new Set(words.flatMap(listWordTerms).filter((term) => !/\d/.test(term)));
     const unknown = words
       .flatMap(({ terms }) => terms)
-      .filter((term) => expandable.has(term) && !this.knownTerms.has(term));
+      .filter((term) => expandable.has(term) && !this.termCounts.has(term));
     const misspelt = unknown.filter((term) => this.index.search(term, { prefix: true }).length === 0);
 
     const results = this.index.search([...weights.keys()].join(' '), {
@@ -92,7 +119,7 @@ export class SearchIndex<Document extends SearchDocument> {
     const phrase = toPhrase(query);
     const topicKey = toTopicKey(query);
     const matches = results.map(({ id, score, queryTerms }): Match<Document> => {
-      const { document, ...names } = at(this.documents, id as number);
+      const { document, ...names } = this.getEntry(id as number);
       const hasTerms = (terms: readonly string[]): boolean => terms.every((term) => queryTerms.includes(term));
       return {
         document,
@@ -121,6 +148,12 @@ interface ExactNames {
   readonly titles: readonly string[];
   readonly topics: readonly string[];
   readonly topicKeys: readonly string[];
+}
+
+interface IndexEntry<Document> extends ExactNames {
+  readonly document: Document;
+  /** The terms that MiniSearch has indexed, which it needs again to remove them. */
+  readonly fields: Readonly<Record<keyof typeof FIELD_BOOSTS, string>>;
 }
 
 function rateExactness({ titles, topics, topicKeys }: ExactNames, phrase: string, topicKey: string): number {

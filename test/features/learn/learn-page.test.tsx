@@ -1,5 +1,5 @@
 import { LIBRARY, MYTHS } from 'virtual:library';
-import { act, cleanup, screen, within } from '@testing-library/react';
+import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { labels } from '#features/learn/texts/en/labels.ts';
@@ -25,8 +25,9 @@ const titles = () =>
 it('opens the first result for a Chinese question on the English page, with Enter before the index has loaded', async () => {
   await renderRoute('learn', 'scenes');
   await userEvent.click(screen.getByRole('searchbox'));
-  await userEvent.paste('机器数量为什么是奇数');
-  await userEvent.keyboard('{Enter}');
+  // Nothing is awaited between the two, so even an index that an earlier test has built arrives later.
+  fireEvent.change(screen.getByRole('searchbox'), { target: { value: '机器数量为什么是奇数' } });
+  fireEvent.keyDown(screen.getByRole('searchbox'), { key: 'Enter' });
   await act(whenIdle);
   await expect.poll(() => app().source).toMatchObject({ id: 'how-many-may-die' });
 });

@@ -2,7 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { COMMAND_FORMS } from '#engine/cluster/parse-command.ts';
-import { createPaletteSearch } from '#page/dialogs/palette-dialog.tsx';
+import { searchItems } from '#page/dialogs/palette-dialog.tsx';
 import { createCommand } from '#page/store/command.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { en } from '../../english.ts';
@@ -203,11 +203,20 @@ it.each([
   expect(await getFirstPaletteResult(written)).toMatch(new RegExp(`^${found}`));
 });
 
+function searchLabels(labels: readonly string[], query: string): string[] {
+  const items = labels.map((label) => createCommand(label, label, () => undefined));
+  return searchItems(items, query, app()).found.map(({ label }) => label);
+}
+
 it('ranks exact name matches above matches inside other words', () => {
-  const called = (label: string) => createCommand(label, label, () => undefined);
-  const items = ['A server writes its vote, as in a scene', 'Write a scene'].map(called);
-  const found = createPaletteSearch()(items, 'write a scene', app()).found.map(({ label }) => label);
+  const found = searchLabels(['A server writes its vote, as in a scene', 'Write a scene'], 'write a scene');
   expect(found).toEqual(['Write a scene', 'A server writes its vote, as in a scene']);
+});
+
+it('finds and orders the palette’s items regardless of those that it has searched before', () => {
+  expect(searchLabels(['Crash S2', 'Crush S3'], 'crush')).toEqual(['Crush S3']);
+  // Without the item that had it, the word counts as misspelt.
+  expect(searchLabels(['Crash S1', 'Crash S2'], 'crush')).toEqual(['Crash S1', 'Crash S2']);
 });
 
 it('lists branches, renames them and goes back to the old future', async () => {
