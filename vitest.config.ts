@@ -42,6 +42,9 @@ const PARTS: Record<string, typeof ALL_TESTS> = {
 /** How long `findBy`, `waitFor` and `expect.poll` wait. It only ends a failing test, so no load may come near it. */
 const WAIT_MS = 120_000;
 
+/** Outside `node_modules`, which `npm ci` deletes. It also has each file's last duration, by which the slowest start first. */
+const CACHE_FOLDER = '.cache/vitest';
+
 /** Every core runs tests, so whatever V8 does on background threads takes time from them. */
 const V8_FLAGS = [
   '--max-semi-space-size=64', // the engine allocates many short-lived objects
@@ -78,11 +81,13 @@ export default defineConfig(({ mode }) => {
     testTimeout: level === 'release' ? 1_200_000 : 300_000,
     hookTimeout: 300_000,
     fsModuleCache: true, // keeps the transformed modules between runs
+    fsModuleCachePath: `${CACHE_FOLDER}/modules`,
     isolate: false, // each worker loads the modules only once; test/setup.ts starts a new page for each test
     execArgv: V8_FLAGS,
   };
 
   return {
+    cacheDir: CACHE_FOLDER,
     test: {
       ...(mode === 'heavy' && { reporters: ['minimal', slowestFiles] }),
       maxWorkers: '100%', // by default one core is left free, which is half of a small machine
