@@ -1,11 +1,14 @@
 import './styles/base.css';
 import { loadFeatures, providePagePorts } from './extensions.ts';
-import { startPage } from './shell/start-page.tsx';
+import { type RunningPage, startPage } from './shell/start-page.tsx';
 
 const container = document.getElementById('root');
 if (container === null) throw new Error('index.html has no #root');
 
 providePagePorts();
 
+const start = (): RunningPage => startPage({ container, followsAddress: true, loadFeatures });
+
 // `ready` must not be awaited here: the language chunks import this module, which would deadlock.
-startPage({ container, followsAddress: true, loadFeatures });
+const page = start();
+window.handPageToTest?.(page, start);

@@ -10,6 +10,8 @@ import { runPaletteCommand } from './palette.ts';
 import { openFirstVisit, openMoment, setTheme } from './raftlight.ts';
 import { entryTarget, linkTarget, messageTarget, type PageTarget, serverTarget } from './targets.ts';
 
+test.use({ restartsPage: true });
+
 async function expectAccessible(page: Page, what: string): Promise<void> {
   await test.step(what, async () => expect.soft(await findAxeViolations(page), what).toEqual([]));
 }

@@ -2,7 +2,7 @@ import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { openFirstVisit } from './raftlight.ts';
 
-test.use({ viewport: { width: 1366, height: 650 } });
+test.use({ restartsPage: true, viewport: { width: 1366, height: 650 } });
 
 test('the row of actions adapts to its own width, and stays on one line down to 600 px', async ({ page }) => {
   await openFirstVisit(page);

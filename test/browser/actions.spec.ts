@@ -7,6 +7,8 @@ import { getCursorPosition, getCursorStep, getEventsBetween, openMoment } from '
 import { findClickPoint, messageTarget, serverTarget } from './targets.ts';
 import { USER_ACTION_SEQUENCES, type UserActionCase } from './user-actions.ts';
 
+test.use({ restartsPage: true });
+
 async function performAction(action: UserActionCase, input: InputMethod, page: Page): Promise<void> {
   const own = action.by?.[input.name];
   if (own !== undefined) {

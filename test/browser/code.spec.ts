@@ -4,11 +4,15 @@ import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorStep, openScenePage } from './raftlight.ts';
 
+test.use({ restartsPage: true });
+
 const RUN = '#/run?do=set-x-1@400ms&at=300ms';
 
 const locateLine = (page: Page, id: string) => page.locator(`[data-row="${id}"]`);
 
-test('the keyboard sets a breakpoint, which survives a reload and stops with its line in sight', async ({ page }) => {
+test('the keyboard sets a breakpoint, which survives a reload and stops with its line in sight', {
+  tag: '@fresh',
+}, async ({ page }) => {
   await openScenePage(page, RUN);
   await page.keyboard.press('s');
   await page.getByLabel(en.listing.search).fill('commitIndex = known');
@@ -42,7 +46,9 @@ test('the listing stands still during playback', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('a demonstration renders its harm together with its diff, and before its lanes', async ({ page }) => {
+  test('a demonstration renders its harm together with its diff, and before its lanes', { tag: '@fresh' }, async ({
+    page,
+  }) => {
     await page.addInitScript(() => {
       const has = (selector: string) => document.querySelector(selector) !== null;
       new MutationObserver((_, observer) => {

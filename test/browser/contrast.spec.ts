@@ -4,9 +4,9 @@ import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { findLowContrastText } from './low-contrast.ts';
 import { openScenePage, setTheme } from './raftlight.ts';
-import { keepPointerAwake } from './screens/still-page.ts';
+import { MEASURING_SCRIPTS } from './screens/still-page.ts';
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ restartsPage: true, initScripts: MEASURING_SCRIPTS, viewport: { width: 1366, height: 768 } });
 
 /** Each mode of the page: its link, how many stops to advance, and the minimum contrast ratio. */
 const MODES: readonly (readonly [what: string, hash: string, stops: number, least: number])[] = [
@@ -34,7 +34,6 @@ async function goTo(page: Page, hash: string, stops: number, hasPanels: boolean)
 }
 
 test('all visible text has enough contrast, in every mode and theme', async ({ page }) => {
-  await page.addInitScript(keepPointerAwake);
   for (const [what, hash, stops, least] of sampleCases(MODES, 4, 'release')) {
     await goTo(page, hash, stops, what === 'the debugger');
     for (const theme of ['light', 'dark'] as const) {

@@ -5,6 +5,7 @@ import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { getStateHash, openPage } from './raftlight.ts';
+import { leaveApp } from './restarting-page.ts';
 
 const { share } = en.dialogs;
 const { notes } = share;
@@ -15,7 +16,7 @@ const LONG_NOTE = 'Why does S3 not learn of this entry, although the leader has 
   .repeat(6)
   .trim();
 
-test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
+test.use({ restartsPage: true, permissions: ['clipboard-read', 'clipboard-write'] });
 
 const getButton = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 
@@ -27,13 +28,15 @@ async function copyLink(page: Page): Promise<string> {
 }
 
 async function receive(page: Page, hash: string, viewport: typeof PHONE): Promise<void> {
-  await page.goto('about:blank');
+  await leaveApp(page);
   await page.setViewportSize(viewport);
   await openPage(page, hash);
   await waitUntilIdle(page);
 }
 
-test('three notes go from a docked Share to a phone, and a reply with a change comes back', async ({ page }) => {
+test('three notes go from a docked Share to a phone, and a reply with a change comes back', { tag: '@fresh' }, async ({
+  page,
+}) => {
   const texts = ['Is k=7 <i>safe</i>?', LONG_NOTE, 'What would you do?'];
   await page.setViewportSize(LAPTOP);
   await openPage(page, '#/run?do=set-k-7@400ms,crash-S3@450ms,set-k-8@500ms&at=420ms');

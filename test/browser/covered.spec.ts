@@ -21,6 +21,8 @@ import { simulateSceneToLastStop } from './stops.ts';
  * Checks that a resting cluster can be read. The suite tests a sample; `npm run more -- covered` tests everything.
  */
 
+test.use({ restartsPage: true });
+
 type View = { readonly mode?: 'presentation' };
 
 const SCREENS: readonly (readonly [name: string, width: number, height: number, view: View])[] = [

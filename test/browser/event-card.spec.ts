@@ -17,6 +17,8 @@ import { getCursorStep, openPage, setTheme } from './raftlight.ts';
 import { auditScreen } from './screens/audit.ts';
 import { measure } from './screens/still-page.ts';
 
+test.use({ restartsPage: true });
+
 const FREE_PLAY = '#/run?do=set-x-1@400ms,crash-leader@420ms,set-y-2@1100ms&at=1110ms';
 const SCENE = '#/scene/old-term-trap?stop=6';
 const COMMIT_GOES_BACK = [

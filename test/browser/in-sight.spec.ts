@@ -4,6 +4,8 @@ import { openPage } from './raftlight.ts';
 
 /** The ring and the table each leave out what the other says, so neither may count on a value that the other lacks. */
 
+test.use({ restartsPage: true });
+
 const SIZES = [
   [320, 568],
   [360, 740],

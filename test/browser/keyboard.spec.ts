@@ -9,7 +9,7 @@ import { entryTarget, serverTarget } from './targets.ts';
 
 const { quiz } = en;
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ restartsPage: true, viewport: { width: 1366, height: 768 } });
 
 /** Advances from stop to stop until a question is asked. */
 async function toQuestion(page: Page, key: string): Promise<void> {
@@ -103,7 +103,7 @@ test('a question that is answered in the picture can be answered by keyboard', {
   await expect(picture).toContainText(quiz.right);
 });
 
-test('Enter and Esc belong to an input method while it composes', async ({ page }) => {
+test('Enter and Esc belong to an input method while it composes', { tag: '@fresh' }, async ({ page }) => {
   await openPage(page, '#/run?at=300ms');
   const session = await page.context().newCDPSession(page);
   const pressWhileComposing = async (text: string, key: string): Promise<void> => {

@@ -2,6 +2,8 @@ import type { Locator } from '@playwright/test';
 import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 
+test.use({ restartsPage: true });
+
 /** Returns the height of an element in lines of its own text. */
 function countLines(element: Locator): Promise<number> {
   return element.evaluate((node) => {

@@ -9,7 +9,7 @@ import { getCursorPosition, openPage } from './raftlight.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-test.use({ viewport: { width: 1024, height: 768 }, reducedMotion: 'reduce' });
+test.use({ restartsPage: true, viewport: { width: 1024, height: 768 }, reducedMotion: 'reduce' });
 
 async function overlap(one: Locator, other: Locator): Promise<boolean> {
   const [a, b] = [await one.boundingBox(), await other.boundingBox()];
@@ -19,7 +19,9 @@ async function overlap(one: Locator, other: Locator): Promise<boolean> {
   return width > 1 && height > 1;
 }
 
-test('a slide fits the screen or is reported, outlasts a reload, and is presented with a clicker', async ({ page }) => {
+test('a slide fits the screen or is reported, outlasts a reload, and is presented with a clicker', {
+  tag: '@fresh',
+}, async ({ page }) => {
   const toCode = (lines: number): string =>
     Array.from({ length: lines }, (_, index) => `    ${String(index).padEnd(55, '=')}`).join('\n');
   await page.goto('/#/teach');

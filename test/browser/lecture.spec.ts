@@ -8,6 +8,8 @@ import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { advanceToQuestion, getCursorPosition, getStateHash } from './raftlight.ts';
 
+test.use({ restartsPage: true });
+
 const { presentation } = en;
 
 async function openStage(page: Page, scene: string): Promise<void> {
@@ -54,7 +56,10 @@ for (const [width, height] of [
   });
 }
 
-test('the audience window follows the speaker window, and can be frozen', async ({ page, context }) => {
+test('the audience window follows the speaker window, and can be frozen', { tag: '@fresh' }, async ({
+  page,
+  context,
+}) => {
   await page.goto('/#/scene/old-term-trap?m=speaker');
   await expect(page.getByRole('button', { name: speaker.next, exact: true })).toBeVisible();
   expect(await findAxeViolations(page)).toEqual([]);
@@ -117,7 +122,7 @@ test('on a phone, without a keyboard or fullscreen, the presenter can advance an
   await context.close();
 });
 
-test('a question sheet is printed in full, without the rest of the page', async ({ page }) => {
+test('a question sheet is printed in full, without the rest of the page', { tag: '@fresh' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 300 });
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
   await page.goto('/#/practise/questions');

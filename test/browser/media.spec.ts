@@ -6,7 +6,7 @@ import { openPage } from './raftlight.ts';
 
 /** Paper, forced colours and touch screens, as far as Chromium can emulate them. */
 
-test.use({ viewport: { width: 1366, height: 768 }, colorScheme: 'dark' });
+test.use({ restartsPage: true, viewport: { width: 1366, height: 768 }, colorScheme: 'dark' });
 
 const RUN = '#/run?at=500ms';
 
@@ -25,7 +25,9 @@ test('the article is printed in the light theme', async ({ page }) => {
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'light');
 });
 
-test('a printed run shows all servers, and the library takes the pages that it needs', async ({ page }) => {
+test('a printed run shows all servers, and the library takes the pages that it needs', { tag: '@fresh' }, async ({
+  page,
+}) => {
   await openPage(page, RUN);
   expect(await countPrintedPages(page)).toBe(1);
 

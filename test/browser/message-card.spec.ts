@@ -6,6 +6,8 @@ import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS } from './mome
 import { openMoment } from './raftlight.ts';
 import { findClickPoint, locateTarget, messageTarget } from './targets.ts';
 
+test.use({ restartsPage: true });
+
 test.beforeEach(async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS));
 });

@@ -3,7 +3,7 @@ import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { getPageScenario, openPage } from './raftlight.ts';
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ restartsPage: true, viewport: { width: 1366, height: 768 } });
 
 async function findMiddle(page: Page, a: number, b: number): Promise<{ x: number; y: number }> {
   const locate = (server: number) =>

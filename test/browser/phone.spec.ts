@@ -6,7 +6,7 @@ import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { openFirstVisit, openPage } from './raftlight.ts';
 
-test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+test.use({ restartsPage: true, viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
 async function openLegendFromMenu(page: Page): Promise<void> {
   await page.getByRole('button', { name: en.topbar.more, exact: true }).tap();
@@ -109,7 +109,7 @@ test('What if… shares the row of Continue, and the legend switches the columns
   await expect(page.locator('.column-votedFor')).toHaveCount(5);
 });
 
-test('a double tap on Heal does not open Partition, which takes its place', async ({ page }) => {
+test('a double tap on Heal does not open Partition, which takes its place', { tag: '@fresh' }, async ({ page }) => {
   await openPage(page, '#/run?at=400ms');
   await page.getByRole('button', { name: en.actionBar.partition, exact: true }).tap();
   await page.getByRole('menuitem').first().tap();

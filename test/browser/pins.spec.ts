@@ -6,6 +6,8 @@ import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith } from './moments.ts';
 import { getCursorPosition, getStateHash, openMoment, openScenePage } from './raftlight.ts';
 
+test.use({ restartsPage: true });
+
 const withCrashAt = (at: number) => defaultScenarioWith([{ at, do: 'crash', server: 'S1' }]);
 
 /** Presses the crash pin and moves it, without letting go. Returns the time that the pin then shows. */

@@ -12,7 +12,7 @@ import { findAxeViolations, findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorPosition, getCursorStep, getStateHash } from './raftlight.ts';
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ restartsPage: true, viewport: { width: 1366, height: 768 } });
 
 const { topbar } = en;
 const ROUTES = Object.keys(topbar.places) as RouteName[];
@@ -24,7 +24,10 @@ async function expectRoute(page: Page, route: RouteName): Promise<void> {
 }
 
 for (const where of sampleCases(['served', 'from a disk'], 2, 'release')) {
-  test(`routes have URLs, and the run pauses behind them, ${where}`, async ({ browser, baseURL }) => {
+  test(`routes have URLs, and the run pauses behind them, ${where}`, { tag: '@fresh' }, async ({
+    browser,
+    baseURL,
+  }) => {
     const page = await browser.newPage();
     await page.goto(
       `${where === 'served' ? baseURL : pathToFileURL('dist/raftlight.html').href}#/scene/old-term-trap?s=75`,
@@ -130,7 +133,7 @@ test('a small phone reaches Learn from the menu, and the library from there', as
   await expect(page.getByRole('searchbox')).toBeInViewport();
 });
 
-test('the library shows thumbnails, and votedFor leads to a scene about votes', async ({ page }) => {
+test('the library shows thumbnails, and votedFor leads to a scene about votes', { tag: '@fresh' }, async ({ page }) => {
   await page.goto('./#/learn/scenes');
   await page.getByRole('searchbox').pressSequentially('votedFor');
   await expect(page.locator('.place-picture > svg').first()).toBeVisible();

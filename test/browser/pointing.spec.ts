@@ -8,6 +8,8 @@ import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { getCursorStep, openPage } from './raftlight.ts';
 
+test.use({ restartsPage: true });
+
 const RUN = '#/run?do=set-a-1@400ms,crash-leader@600ms,set-b-2@1100ms&at=1300ms';
 
 function locateKind(page: Page, kind: string, values = ''): Locator {
@@ -24,7 +26,7 @@ async function getCentre(locator: Locator): Promise<[number, number]> {
   return [x + width / 2, y + height / 2];
 }
 
-test('a tip appears near a thin mark, can be hovered over, and goes on Escape', async ({ page }) => {
+test('a tip appears near a thin mark, can be hovered over, and goes on Escape', { tag: '@fresh' }, async ({ page }) => {
   await openPage(page, RUN);
   await waitUntilIdle(page);
   const arc = await getBox(locateKind(page, 'timer').first());
@@ -49,7 +51,9 @@ test('a parked pointer highlights nothing', async ({ page }) => {
   await expect(page.locator('.hovered, .card')).toHaveCount(0);
 });
 
-test('a value’s card leads to its cause, Back returns, and a breakpoint stops there', async ({ page }) => {
+test('a value’s card leads to its cause, Back returns, and a breakpoint stops there', { tag: '@fresh' }, async ({
+  page,
+}) => {
   await openPage(page, RUN);
   const start = await getCursorStep(page);
   const value = await getCentre(locateKind(page, 'commitIndex', ',"server":2'));

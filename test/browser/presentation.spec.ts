@@ -26,7 +26,7 @@ const HEIGHT = 720;
 /** In presentation mode, words must be at least 3 % of the height, and single letters 2.5 %. */
 const getMinFontSize = (said: string): number => HEIGHT * (said.length > 1 ? 0.03 : 0.025) - 0.1;
 
-test.use({ viewport: { width: 1280, height: HEIGHT } });
+test.use({ restartsPage: true, viewport: { width: 1280, height: HEIGHT } });
 
 interface StopContext {
   readonly scenario: Scenario;
@@ -173,7 +173,9 @@ const SAMPLED_SCENES = sampleCases(SCENES, 12, 'release');
 
 for (let first = 0; first < SAMPLED_SCENES.length; first += SCENES_PER_TEST) {
   const scenes = SAMPLED_SCENES.slice(first, first + SCENES_PER_TEST).map(({ id }) => id);
-  test(`presentation mode shows what the narration mentions: ${scenes.join(', ')}`, async ({ page }) => {
+  test(`presentation mode shows what the narration mentions: ${scenes.join(', ')}`, { tag: '@fresh' }, async ({
+    page,
+  }) => {
     const problems: string[] = [];
     await openScenePage(page, `#/scene/${scenes[0]}?m=stage`);
     for (const id of scenes) problems.push(...(await findProblemsInScene(page, id)));

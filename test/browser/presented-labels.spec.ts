@@ -4,6 +4,8 @@ import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { runPaletteCommand } from './palette.ts';
 
+test.use({ restartsPage: true });
+
 function isCutOff(locator: Locator): Promise<boolean> {
   return locator.evaluate((element) => element.scrollWidth > element.clientWidth);
 }

@@ -7,7 +7,10 @@ import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { createInputMethod } from './input-methods.ts';
 import { advanceToQuestion, getCursorStep, openScenePage } from './raftlight.ts';
+import { leaveApp } from './restarting-page.ts';
 import { serverTarget } from './targets.ts';
+
+test.use({ restartsPage: true });
 
 /** The happens-before scene, at its question. */
 const AT_QUESTION = '#/scene/happens-before';
@@ -122,7 +125,7 @@ for (const { width, height, mode } of SCREENS) {
     test.setTimeout(60_000 * protocols.length);
     for (const { id, variant, about, beats = [] } of protocols) {
       const link = `#/scene/${id}${variant === null ? '' : `/${variant}`}`;
-      await page.goto('about:blank');
+      await leaveApp(page);
       await openScenePage(page, `${link}?event=0${mode}`);
       const headline = page.getByRole('region', { name: en.narration.region });
       await expect(headline).toContainText(/^[^.]+\?/.exec(about ?? '')?.[0] ?? 'a question');

@@ -5,6 +5,7 @@ import { en } from '#texts/en/index.ts';
 import { expect } from './fixture.ts';
 import { pressUntil, waitUntilIdle } from './idle.ts';
 import type { MomentLink } from './moments.ts';
+import { leaveApp } from './restarting-page.ts';
 
 /** The page's console API (src/page/shell/console.ts), as the tests use it. */
 interface Raftlight {
@@ -68,9 +69,9 @@ export async function openPage(page: Page, hash: string): Promise<void> {
   await waitUntilIdle(page);
 }
 
-/** Opens a scene in a fresh page, in any mode, and waits for it. Keys pressed earlier would affect the default run. */
+/** Opens a scene as in a new tab, in any mode, and waits for it. Keys pressed earlier would affect the default run. */
 export async function openScenePage(page: Page, hash: string): Promise<void> {
-  await page.goto('about:blank');
+  await leaveApp(page);
   await page.goto(`./${hash}`);
   await page.locator('#root .headline').waitFor();
   await waitUntilIdle(page);

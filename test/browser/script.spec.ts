@@ -10,7 +10,7 @@ import { runPaletteCommand } from './palette.ts';
 import { getCursorStep, getPageScenario, getStateHash, openPage } from './raftlight.ts';
 import { dragTo, locateMark, locateRow } from './story-pane.ts';
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ restartsPage: true, viewport: { width: 1366, height: 768 } });
 
 const labels = en.scriptEditor;
 const REFUSED = 'S1 wins\nS2 appends x=1';
@@ -99,7 +99,7 @@ test('a refused line can be done anyway, which marks the run', async ({ page }) 
   await expect(page.getByText(en.topbar.notRaft, { exact: true }).first()).toBeVisible();
 });
 
-test('typed text survives a mistake, a reload, an example and Back', async ({ page }) => {
+test('typed text survives a mistake, a reload, an example and Back', { tag: '@fresh' }, async ({ page }) => {
   await openPage(page, toHash('S1 wins'));
   await expect(getEditor(page)).toBeFocused();
   await page.keyboard.type('\nS1 app');

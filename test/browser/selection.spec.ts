@@ -8,6 +8,8 @@ import { runPaletteCommand } from './palette.ts';
 import { openMoment } from './raftlight.ts';
 import { entryTarget, findClickPoint, linkTarget, messageTarget, type PageTarget, serverTarget } from './targets.ts';
 
+test.use({ restartsPage: true });
+
 const { inspector } = en;
 
 /** What the Details panel must show for each kind of selection. */

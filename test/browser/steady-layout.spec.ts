@@ -12,6 +12,8 @@ import { openPage } from './raftlight.ts';
 
 /** Visits every headline of the extended demonstration, and checks that neither the picture nor a button moves. */
 
+test.use({ restartsPage: true });
+
 const SCREENS = [
   { name: 'a sideways phone', width: 844, height: 390, view: {} },
   { name: 'a phone', width: 390, height: 844, view: {} },

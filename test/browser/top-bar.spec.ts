@@ -2,6 +2,8 @@ import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { openPage } from './raftlight.ts';
 
+test.use({ restartsPage: true });
+
 const PLAYLIST = '#/scene/direct-switch/off?list=split-vote,direct-switch/off,first-election';
 /** The narrowest width of each arrangement. */
 const WIDTHS = [360, 700, 900, 1000, 1200];

@@ -22,7 +22,7 @@ import { listRowSentences, locateMark, locateRow, ON_SENTENCE } from './story-pa
 
 const { workbench } = en;
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ restartsPage: true, viewport: { width: 1366, height: 768 } });
 
 test.describe('on a low laptop', () => {
   test.use({ viewport: { width: 1366, height: 650 } });
@@ -159,7 +159,7 @@ test.describe('by touch', () => {
     expect(await line.getByRole('button').first().evaluate(measureSlack)).toBeLessThan(20);
   });
 
-  test('a lane opens its menu, and a tag is dragged', async ({ page, context }) => {
+  test('a lane opens its menu, and a tag is dragged', { tag: '@fresh' }, async ({ page, context }) => {
     await openMoment(
       page,
       await createMomentLink({ ...OLD_LEADER, actions: [{ at: 90, do: 'crash', server: 'S5' }] }, 100),

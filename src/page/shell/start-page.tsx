@@ -53,6 +53,13 @@ export interface RunningPage {
   readonly stop: () => void;
 }
 
+declare global {
+  interface Window {
+    /** Exists only where a browser test has injected it, to restart the page (test/browser/restarting-page.ts). */
+    handPageToTest?: (page: RunningPage, start: () => RunningPage) => void;
+  }
+}
+
 /** Starts the page. There is one store, so this ends a page that is still running. */
 export function startPage(options: PageOptions): RunningPage {
   const stop = beginPageLifetime();

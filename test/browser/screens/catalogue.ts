@@ -51,6 +51,8 @@ export interface Screen {
   readonly isDark?: boolean;
   /** Whether the audit also visits each of its tabs. */
   readonly hasTabs?: boolean;
+  /** Whether `open` changes the page for good, with an init script or a second tab. */
+  readonly needsFreshPage?: boolean;
   /** Whether it comes from a local server that `open` starts. */
   readonly hasOwnServer?: boolean;
   /** Whether what it shows depends on the machine's speed, so that it has no paint check. */
@@ -221,8 +223,6 @@ async function joinClass(page: Page): Promise<void> {
 }
 
 async function countHands(page: Page): Promise<void> {
-  // A window in full screen cannot be resized.
-  await page.addInitScript(() => Object.assign(Element.prototype, { requestFullscreen: () => Promise.resolve() }));
   await openScenePage(page, '#/scene/first-election');
   await runPaletteCommand(page, classTexts.theClass.command);
   await click(page, classTexts.theClass.count);
@@ -260,9 +260,19 @@ function withFixedSeed(address: string, button: string): Screen['open'] {
 /** Every screen that is audited. The key names its test and its screenshots. */
 export const SCREENS: { readonly [name: string]: Screen } = {
   // The run
-  'first-visit': { open: openStillFirstVisit, shows: '.first-steps', sizes: ALL },
-  'after-a-bet': { open: betAndSeeWinner, shows: '.first-steps .quiet', sizes: ['phone', ...TOUCH] },
-  'vote-step-by-step': { open: seeVote, shows: '.story-row[aria-current]', sizes: ['smallPhone'] },
+  'first-visit': { open: openStillFirstVisit, shows: '.first-steps', sizes: ALL, needsFreshPage: true },
+  'after-a-bet': {
+    open: betAndSeeWinner,
+    shows: '.first-steps .quiet',
+    sizes: ['phone', ...TOUCH],
+    needsFreshPage: true,
+  },
+  'vote-step-by-step': {
+    open: seeVote,
+    shows: '.story-row[aria-current]',
+    sizes: ['smallPhone'],
+    needsFreshPage: true,
+  },
   debugger: {
     open: afterKey('p'),
     shows: '.event-card',
@@ -351,7 +361,12 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   elections: { open: finishElections, shows: '.headline', sizes: [...TOUCH, 'laptop'] },
   'vote-code': { open: visit('#/scene/request-vote-slide?stop=1'), shows: '.headline', sizes: TOUCH },
   'two-clocks': { open: visit('#/scene/term-is-a-clock?stop=3'), shows: '.headline', sizes: TOUCH },
-  lab: { open: withFixedSeed('#/practise', practiseTexts.practise.lab.start), shows: '.headline', sizes: TOUCH },
+  lab: {
+    open: withFixedSeed('#/practise', practiseTexts.practise.lab.start),
+    shows: '.headline',
+    sizes: TOUCH,
+    needsFreshPage: true,
+  },
 
   // Scripts
   'script-answer': {
@@ -499,7 +514,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     sizes: PRESENTED,
   },
   'presenting-to-a-class': { open: countHands, shows: '.answer', sizes: PRESENTED },
-  'class-phone': { open: joinClass, shows: '#option0', sizes: TOUCH, hasOwnServer: true },
+  'class-phone': { open: joinClass, shows: '#option0', sizes: TOUCH, hasOwnServer: true, needsFreshPage: true },
   'scene-editor': {
     open: afterCommand(en.menus.author),
     shows: '.editor-outline',
@@ -552,7 +567,12 @@ export const SCREENS: { readonly [name: string]: Screen } = {
   },
   library: { open: visit('#/learn/scenes'), shows: '.place h1', sizes: COMMON },
   recap: { open: visit('#/learn/recap'), shows: '.place h1', sizes: TOUCH },
-  'recap-after-part-one': { open: finishPartOne, shows: '.recap-score', sizes: ['smallPhone', 'laptop'] },
+  'recap-after-part-one': {
+    open: finishPartOne,
+    shows: '.recap-score',
+    sizes: ['smallPhone', 'laptop'],
+    needsFreshPage: true,
+  },
   'library-of-snapshots': { open: visit('#/learn/snapshots'), shows: '.place h1', sizes: ['smallPhone', 'laptop'] },
   'lecture-editor': { open: editLecture, shows: '.filmstrip', sizes: ['smallPhone', 'laptop'] },
   'course-plan': {
@@ -566,6 +586,7 @@ export const SCREENS: { readonly [name: string]: Screen } = {
     open: withFixedSeed('#/practise/questions', practiseTexts.randomQuestions.sheet),
     shows: '.topbar',
     sizes: TOUCH,
+    needsFreshPage: true,
   },
   practise: { open: visit('#/practise'), shows: '.place h1', sizes: COMMON },
   teach: { open: visit('#/teach'), shows: '.place h1', sizes: COMMON },

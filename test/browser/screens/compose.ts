@@ -7,6 +7,7 @@ import { en } from '../../../plugins/class/test/texts.ts';
 import { expect } from '../fixture.ts';
 import { waitUntilIdle } from '../idle.ts';
 import { runPaletteCommand } from '../palette.ts';
+import { leaveApp } from '../restarting-page.ts';
 import type { Ingredients } from './ingredients.ts';
 
 /** Puts the ingredients of a random screen together as a user would. It uses keys and the palette, which every size has. */
@@ -29,7 +30,7 @@ async function runCommand(page: Page, label: string): Promise<void> {
 }
 
 async function open(page: Page, hash: string): Promise<void> {
-  await page.goto('about:blank');
+  await leaveApp(page);
   await page.goto(`./${hash}`);
   await page.locator('#root .live').first().waitFor({ state: 'attached' });
   await waitUntilIdle(page);
@@ -153,8 +154,6 @@ async function openInLecture(page: Page, { lecture, advances, address, kind }: I
 
 export async function composeScreen(page: Page, ingredients: Ingredients): Promise<void> {
   const { address, mode, kind, received } = ingredients;
-  // A window in full screen cannot be resized.
-  await page.addInitScript(() => Object.assign(Element.prototype, { requestFullscreen: () => Promise.resolve() }));
   await open(page, address + MODE_PARAMETERS[mode]);
   await goToMoment(page, ingredients);
   if (ingredients.hasWhatIf && kind !== 'script') await startWhatIf(page, ingredients);

@@ -4,7 +4,7 @@ import { auditScreen } from './audit.ts';
 import { composeScreen } from './compose.ts';
 import { drawIngredients, SIZES_PER_SEED } from './ingredients.ts';
 import { KNOWN_MEETINGS } from './known-meetings.ts';
-import { keepPointerAwake, measure } from './still-page.ts';
+import { MEASURING_SCRIPTS, measure } from './still-page.ts';
 
 /** Features that fit alone must also fit together. `SEED=7 SAMPLES=1` repeats a seed, and `PICTURES=1` keeps every picture. */
 
@@ -16,6 +16,8 @@ const RANDOM = Array.from({ length: SEEDS }, (_, index) => firstSeed() + index).
   ingredients: drawIngredients(seed),
 }));
 
+test.use({ restartsPage: true, initScripts: MEASURING_SCRIPTS });
+
 for (const { name, ingredients } of [...RANDOM, ...KNOWN_MEETINGS]) {
   const viewports = ingredients.sizes.map(([width, height]) => ({ width, height }));
 
@@ -23,11 +25,10 @@ for (const { name, ingredients } of [...RANDOM, ...KNOWN_MEETINGS]) {
     test.use({ hasTouch: ingredients.isTouch, viewport: viewports[0] ?? null });
 
     test(`the screens of ${name} are in order`, async ({ page }) => {
-      await page.addInitScript(keepPointerAwake);
       await composeScreen(page, ingredients);
       if (!ingredients.isTouch) await page.mouse.move(0, 0);
       // A tooltip is meant to lie over the page, and comes only after a delay.
-      await page.addStyleTag({ content: '[role="tooltip"] { display: none !important }' });
+      const withoutTooltips = await page.addStyleTag({ content: '[role="tooltip"] { display: none !important }' });
 
       for (const viewport of viewports) {
         await page.setViewportSize(viewport);
@@ -42,6 +43,7 @@ for (const { name, ingredients } of [...RANDOM, ...KNOWN_MEETINGS]) {
         expect(measurements.lines.length, 'the lines of text').toBeGreaterThan(0);
         expect.soft(faults, `${path} ${JSON.stringify(ingredients)}`).toEqual([]);
       }
+      await withoutTooltips.evaluate((style: Element) => style.remove());
     });
   });
 }

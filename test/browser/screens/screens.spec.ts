@@ -10,7 +10,9 @@ import type { Measurements } from './measure.ts';
 import { findUnpaintedText } from './paint.ts';
 import { formatReference, measureLandmarks, REFERENCES, type Section } from './reference.ts';
 import { RELEASE_SCREENS } from './release-screens.ts';
-import { keepPointerAwake, measure, waitUntilStill } from './still-page.ts';
+import { MEASURING_SCRIPTS, measure, waitUntilStill } from './still-page.ts';
+
+test.use({ restartsPage: true, initScripts: MEASURING_SCRIPTS });
 
 if (MAKES_PICTURES) test.afterAll(({ browser }) => writeContactSheet(browser));
 
@@ -65,20 +67,19 @@ async function checkScreen(page: Page, name: string, screen: Screen, sizes: read
   return sections;
 }
 
-// A page is loaded once for each kind of pointer, which cannot change later, and then resized.
+// A screen is opened once for each kind of pointer, which cannot change later, and then resized.
 for (const hasTouch of [true, false]) {
   for (const [name, screen] of Object.entries(SCREENS)) {
     const sizes = screen.sizes.filter((size) => SIZES[size].hasTouch === hasTouch);
     const [firstSize] = sizes;
     if (firstSize === undefined) continue;
-    const tag = RELEASE_SCREENS.includes(name) ? '@release' : [];
+    const tag = [...(RELEASE_SCREENS.includes(name) ? ['@release'] : []), ...(screen.needsFreshPage ? ['@fresh'] : [])];
 
     test.describe(() => {
       test.use({ hasTouch, viewport: SIZES[firstSize].viewport, colorScheme: screen.isDark ? 'dark' : 'light' });
       if (screen.hasOwnServer) test.use({ expectedErrors: [/^request to another origin: http:\/\/127\.0\.0\.1:/] });
 
       test(`${name} is in order on: ${sizes.join(', ')}`, { tag }, async ({ page }) => {
-        await page.addInitScript(keepPointerAwake);
         await screen.open(page);
         if (!hasTouch) await page.mouse.move(0, 0);
         const sections = await checkScreen(page, name, screen, sizes);

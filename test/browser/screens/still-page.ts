@@ -16,9 +16,17 @@ export async function waitUntilStill(): Promise<void> {
 }
 
 /** Runs in the page. A presentation hides its controls when the pointer rests, which would be a race with the audit. */
-export function keepPointerAwake(): void {
+function keepPointerAwake(): void {
   setInterval(() => dispatchEvent(new Event('pointermove')), 1000);
 }
+
+/** Runs in the page. A window in full screen cannot be resized. */
+function ignoreFullScreen(): void {
+  Element.prototype.requestFullscreen = () => Promise.resolve();
+}
+
+/** The `initScripts` of a test that measures screens. */
+export const MEASURING_SCRIPTS = [keepPointerAwake, ignoreFullScreen];
 
 export async function measure(page: Page): Promise<Measurements> {
   await waitUntilIdle(page);

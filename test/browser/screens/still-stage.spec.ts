@@ -12,11 +12,14 @@ import { expect, test } from '../fixture.ts';
 import { waitUntilIdle } from '../idle.ts';
 import { runPaletteCommand } from '../palette.ts';
 import { getPageScenario, openPage } from '../raftlight.ts';
+import { leaveApp } from '../restarting-page.ts';
 import { auditScreen } from './audit.ts';
 import { SIZES } from './catalogue.ts';
-import { keepPointerAwake, measure } from './still-page.ts';
+import { MEASURING_SCRIPTS, measure } from './still-page.ts';
 
 /** Goes through every stop, question and answer of the scenes, and checks what moves. */
+
+test.use({ restartsPage: true });
 
 const TOLERANCE_PX = 2;
 const MAX_MOMENTS = 60;
@@ -246,7 +249,7 @@ for (const size of ['phone', 'lowLaptop', 'tallLaptop'] as const) {
       await expect(field).toHaveValue(/#\/list\//);
       const [hash] = /#\/list\/\S+/.exec(await field.inputValue()) ?? [];
 
-      await page.goto('about:blank');
+      await leaveApp(page);
       await page.goto(`./${hash}`);
       await expect(page.locator('.headline')).toContainText(en.quiz.homework.task(2));
       expect(auditScreen(await measure(page))).toEqual([]);
@@ -280,14 +283,13 @@ const TALLY_STAGES = (['phone', 'projector'] as const).flatMap((size) =>
 
 for (const { size, servers, language, theme } of sampleCases(thinCases(TALLY_STAGES, 3), 3, 'release')) {
   test.describe(() => {
-    test.use(SIZES[size]);
+    test.use({ ...SIZES[size], initScripts: MEASURING_SCRIPTS });
 
     test(`tallies of ${servers} servers are in order and move nothing: ${size}, ${language}, ${theme}`, async ({
       page,
     }) => {
       const script = encodeURIComponent(writeTallyScript(servers));
       const mode = size === 'phone' ? 'embed' : 'stage';
-      await page.addInitScript(keepPointerAwake);
       await page.goto(`./#/run?script=${script}&event=0&mode=${mode}&language=${language}&theme=${theme}`);
       await page.locator('.log-table:not([data-fit])').waitFor();
       await waitUntilIdle(page);

@@ -12,6 +12,8 @@ import { waitUntilIdle } from '../../browser/idle.ts';
 import { createInputMethod } from '../../browser/input-methods.ts';
 import { en } from '../../english.ts';
 
+test.use({ restartsPage: true });
+
 const { build } = messages;
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -34,10 +36,9 @@ async function runCommand(page: Page, query: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('a student passes a step, and finds code and progress again after a reload and in another tab', async ({
-  page,
-  context,
-}) => {
+test('a student passes a step, and finds code and progress again after a reload and in another tab', {
+  tag: '@fresh',
+}, async ({ page, context }) => {
   await page.goto('./#/learn');
   await press(page, labels.start);
   await expect(getVerdict(page)).toContainText(codeVerdict.toDo);
@@ -69,10 +70,9 @@ test('a student passes a step, and finds code and progress again after a reload 
   await expect(other.locator('.build-progress > [data-passed]')).toHaveCount(1);
 });
 
-test('a handed-in link gives the same result in the terminal and on a phone, and leaves the reader’s work alone', async ({
-  page,
-  browser,
-}) => {
+test('a handed-in link gives the same result in the terminal and on a phone, and leaves the reader’s work alone', {
+  tag: '@fresh',
+}, async ({ page, browser }) => {
   await page.goto('./#/build/7');
   await paste(page, getSolution(7));
   await expect(getVerdict(page)).toContainText(codeVerdict.passesSuite);

@@ -10,6 +10,8 @@ import { en } from '../../english.ts';
 import { editCode, RAFT_CODE } from '../../languages/code/programs.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 
+test.use({ restartsPage: true });
+
 const { editing } = en.listing;
 const ROW_PX = 20;
 const UNSAFE = editCode({ 'vote.persist': null });
@@ -32,9 +34,9 @@ async function openProgram(page: Page, text: string): Promise<void> {
     .setInputFiles({ name: 'mine.py', mimeType: 'text/plain', buffer: Buffer.from(text) });
 }
 
-test('the editor shows the cause at its line, keeps its way back through a reload, and takes a fix along', async ({
-  page,
-}) => {
+test('the editor shows the cause at its line, keeps its way back through a reload, and takes a fix along', {
+  tag: '@fresh',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openProgram(page, UNSAFE);
   await getButton(page, words.showMe).click();
@@ -196,7 +198,7 @@ test('homework in Ctrl K opens an exercise to change', async ({ page }) => {
   await expect(page.locator('.script-pane')).toContainText(en.scriptEditor.titles.exercise);
 });
 
-test('a link carries the chosen columns', async ({ page, context }) => {
+test('a link carries the chosen columns', { tag: '@fresh' }, async ({ page, context }) => {
   await openScenePage(page, '#/run?servers=3&at=400ms');
   await page.locator('.foot-end .legend-button').click();
   await page.getByRole('checkbox', { name: 'lastApplied' }).check();

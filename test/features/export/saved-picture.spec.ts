@@ -9,6 +9,8 @@ import { runPaletteCommand } from '../../browser/palette.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/moments.ts';
 import { en } from './texts.ts';
 
+test.use({ restartsPage: true });
+
 async function openDialog(page: Page): Promise<void> {
   await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
   await page.getByRole('button', { name: en.figures.open }).click();

@@ -6,7 +6,7 @@ import { waitUntilIdle } from '../../browser/idle.ts';
 import { openPage } from '../../browser/raftlight.ts';
 import { en } from './texts.ts';
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ restartsPage: true, viewport: { width: 1366, height: 768 } });
 
 async function openDialog(page: Page): Promise<void> {
   await waitUntilIdle(page);

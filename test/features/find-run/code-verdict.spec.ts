@@ -6,6 +6,8 @@ import { waitUntilIdle } from '../../browser/idle.ts';
 import { openScenePage } from '../../browser/raftlight.ts';
 import { en } from '../../english.ts';
 
+test.use({ restartsPage: true });
+
 const { editing } = en.listing;
 const SEARCH = { timeout: 60_000 };
 
@@ -23,7 +25,7 @@ async function remove(page: Page, id: string): Promise<void> {
   await page.locator('.code-card').getByRole('button', { name: editing.remove, exact: true }).click();
 }
 
-test('Show me leads from the removed line to the harm, to Raft in the same run, and back', async ({
+test('Show me leads from the removed line to the harm, to Raft in the same run, and back', { tag: '@fresh' }, async ({
   page,
   context,
 }) => {
@@ -71,7 +73,7 @@ test('the next edit ends the search in the worker, which finds what no test does
 test.describe('without the files of the search', () => {
   test.use({ expectedErrors: [/Failed to load resource/] });
 
-  test('the verdict says so, and goes on once they load', async ({ page }) => {
+  test('the verdict says so, and goes on once they load', { tag: '@fresh' }, async ({ page }) => {
     const files = /job-worker-(?!port)|verdict-job/;
     await page.route(files, (route) => route.abort());
     await openCode(page);
@@ -103,10 +105,9 @@ test('Ctrl K leads to the editor, also by way of Write a rule', async ({ page })
   }
 });
 
-test('a presentation shows the harm of a removed line, sends it to a phone, and returns with one key', async ({
-  page,
-  context,
-}) => {
+test('a presentation shows the harm of a removed line, sends it to a phone, and returns with one key', {
+  tag: '@fresh',
+}, async ({ page, context }) => {
   await openScenePage(page, '#/scene/up-to-date-log?stop=3&mode=stage');
   await page.keyboard.press('ArrowRight');
   await waitUntilIdle(page);

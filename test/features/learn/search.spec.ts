@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { en } from '#texts/en/index.ts';
 import { expect, test } from '../../browser/fixture.ts';
 
-test.use({ serviceWorkers: 'block' });
+test.use({ restartsPage: true, serviceWorkers: 'block' });
 
 test('the first search loads the texts, and a result opens its section of the article', async ({ page }) => {
   const requested: string[] = [];
@@ -16,7 +16,7 @@ test('the first search loads the texts, and a result opens its section of the ar
   await expect(page.locator('h2:target')).toHaveText('Trusting the clock');
 });
 
-test('without the texts that a class withholds, the search finds keywords', async ({ page }) => {
+test('without the texts that a class withholds, the search finds keywords', { tag: '@fresh' }, async ({ page }) => {
   await page.route('**/assets/search/*', (route) =>
     route.fulfill({ contentType: 'text/javascript', body: 'throw new Error()' }),
   );

@@ -6,6 +6,8 @@ import { getCursorPosition, openPage } from '../../browser/raftlight.ts';
 import { serverTarget } from '../../browser/targets.ts';
 import { en } from './texts.ts';
 
+test.use({ restartsPage: true });
+
 const { tasks, menus } = en;
 const { crash, pause: freeze, timeOut, cutOff } = menus;
 
@@ -83,7 +85,9 @@ test('a task stops when waiting has put its goal out of reach, and can be solved
   await expect(page.locator('.headline')).toHaveAttribute('data-verdict', 'right');
 });
 
-test('a task keeps its buttons in place after a hint, and its speed after a reload', async ({ page }) => {
+test('a task keeps its buttons in place after a hint, and its speed after a reload', { tag: '@fresh' }, async ({
+  page,
+}) => {
   await openPage(page, '#/task/remove-an-entry');
   const startOver = page.getByRole('button', { name: tasks.again });
   const { y = 0 } = (await startOver.boundingBox()) ?? {};
