@@ -85,10 +85,19 @@ export function measurePage(): Measurements {
   const overlays = [...document.querySelectorAll('dialog[open], [role="dialog"], [role="menu"], :popover-open')];
   const root = overlays.findLast((overlay) => overlay.checkVisibility()) ?? document.body;
 
-  const styleOf = (element: Element): CSSStyleDeclaration => getComputedStyle(element);
+  /** Thousands of items ask about the same few ancestors, and the layout does not change meanwhile. */
+  function memoize<Value>(read: (element: Element) => Value): (element: Element) => Value {
+    const values = new Map<Element, Value>();
+    return (element) => {
+      if (!values.has(element)) values.set(element, read(element));
+      return values.get(element) as Value;
+    };
+  }
+
+  const styleOf = memoize((element) => getComputedStyle(element));
   const toBox = ({ left, right, top, bottom }: Box): Box => ({ left, right, top, bottom });
-  const boxOf = (element: Element): Box => toBox(element.getBoundingClientRect());
-  const selectorOf = (element: Element): string => [element.localName, ...element.classList].slice(0, 3).join('.');
+  const boxOf = memoize((element) => toBox(element.getBoundingClientRect()));
+  const selectorOf = memoize((element) => [element.localName, ...element.classList].slice(0, 3).join('.'));
   const quote = (text: string | null): string => `“${(text ?? '').trim().replace(/\s+/g, ' ').slice(0, 30)}”`;
   const listAncestry = (element: Element | null): Element[] =>
     element === null ? [] : [element, ...listAncestry(element === root ? null : element.parentElement)];
@@ -111,12 +120,16 @@ export function measurePage(): Measurements {
     toHex(element instanceof SVGGeometryElement ? styleOf(element).fill : styleOf(element).backgroundColor);
   const isOpaque = (element: Element): boolean => fillOf(element).endsWith('ff') && styleOf(element).opacity === '1';
 
+  const overflowOf = memoize((element) => styleOf(element).overflow);
+  const hasStickyPosition = memoize((element) => styleOf(element).position === 'sticky');
+  // This clip path hides text from everybody except screen readers.
+  const isVisuallyHidden = memoize((element) => styleOf(element).clipPath === 'inset(50%)');
+
   function isShown(element: Element): boolean {
     const { width, height } = element.getBoundingClientRect();
     if (width === 0 || height === 0) return false;
     if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return false;
-    // This clip path hides text from everybody except screen readers.
-    return listAncestry(element).every((ancestor) => styleOf(ancestor).clipPath !== 'inset(50%)');
+    return !listAncestry(element).some(isVisuallyHidden);
   }
 
   function intersect(a: Box | null, b: Box): Box | null {
@@ -126,7 +139,7 @@ export function measurePage(): Measurements {
     return left < right && top < bottom ? { left, right, top, bottom } : null;
   }
 
-  function describeScrolling(element: Element): Scroller {
+  const describeScrolling = memoize((element): Scroller => {
     const { overflowX, overflowY } = styleOf(element);
     const isPage = element === document.documentElement;
     const allows = (overflow: string): boolean => isPage || overflow === 'auto' || overflow === 'scroll';
@@ -136,7 +149,7 @@ export function measurePage(): Measurements {
       scrollsDown: allows(overflowY) && element.scrollHeight > element.clientHeight + 1,
       scrollsSideways: allows(overflowX) && element.scrollWidth > element.clientWidth + 1,
     };
-  }
+  });
 
   /** Follows a box outwards through everything that clips it. Once it can be scrolled along an axis, it is reachable. */
   function clip(box: Box, parent: Element | null): Pick<Item, 'inView' | 'clips'> {
@@ -145,9 +158,9 @@ export function measurePage(): Measurements {
     let reach = {};
     for (const ancestor of [...listAncestry(parent), document.documentElement]) {
       const isPage = ancestor === document.documentElement;
-      const { overflow, textOverflow, webkitLineClamp } = styleOf(ancestor);
-      if (overflow === 'visible' && !isPage) continue;
+      if (overflowOf(ancestor) === 'visible' && !isPage) continue;
 
+      const { textOverflow, webkitLineClamp } = styleOf(ancestor);
       const area = isPage ? viewport : boxOf(ancestor);
       const { scrollsDown, scrollsSideways } = describeScrolling(ancestor);
       if (scrollsDown) reach = { ...reach, top: -1e6, bottom: 1e6 };
@@ -162,7 +175,7 @@ export function measurePage(): Measurements {
   /** Probes the start, the middle and the end of a box. Content may scroll under a sticky element. */
   function findCover(box: Box | null, isCover: (hit: Element) => boolean, owner: Element): string | null {
     if (box === null || box.bottom - box.top < 4 || box.right - box.left < 4) return null;
-    const isSticky = (element: Element): boolean => styleOf(element).position === 'sticky' && !element.contains(owner);
+    const isSticky = (element: Element): boolean => hasStickyPosition(element) && !element.contains(owner);
     for (const share of [0.2, 0.5, 0.8]) {
       const hits = document.elementsFromPoint(box.left + share * (box.right - box.left), (box.top + box.bottom) / 2);
       const ownIndex = hits.findIndex((hit) => owner.contains(hit));
@@ -289,9 +302,7 @@ export function measurePage(): Measurements {
 
   // Thumbnails are decoration. They are drawn at leisure, and too small to read.
   const elements = [root, ...root.querySelectorAll(':not(.place-picture *, raft-text)')].filter(isShown);
-  const stickies = elements.filter((element) =>
-    listAncestry(element).some((ancestor) => styleOf(ancestor).position === 'sticky'),
-  );
+  const stickies = elements.filter((element) => listAncestry(element).some(hasStickyPosition));
   const controlElements = elements.filter((element) => element.matches(CONTROLS) && !element.closest('[inert]'));
   const controls = controlElements.map(measureControl);
 
