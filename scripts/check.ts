@@ -1,4 +1,4 @@
-// node scripts/check.ts SCRIPT...: runs these npm scripts in order, even after one has failed. Ends with the last lines
+// node scripts/check.ts SCRIPT...: runs these npm scripts, even after one has failed. Ends with the last lines
 // of each one that has failed, and with the time and result of all. Fails if any has failed.
 import { once } from 'node:events';
 import { stripVTControlCharacters } from 'node:util';
@@ -10,6 +10,12 @@ import { spawn } from 'cross-spawn'; // on Windows, npm is a batch file, which N
  */
 const REPEATED_LINES = 60;
 
+/** These would leave cores idle, so they run beside the others. Each of the two groups keeps its order. */
+const BACKGROUND_STAGES = new Set(['lint', 'lint:unused', 'test:build', 'test:package']);
+
+/** This one waits for the background stages: it needs the builds, and its timeouts suffer most from load. */
+const BROWSER_STAGE = 'test:browser';
+
 process.env['TEST_LEVEL'] ??= 'ci';
 
 interface Stage {
@@ -19,25 +25,39 @@ interface Stage {
   readonly output: string;
 }
 
+/** A background stage prints its output when it ends, so that the lines of two stages do not alternate. */
 async function runStage(name: string): Promise<Stage> {
+  const isInBackground = BACKGROUND_STAGES.has(name);
   const startMs = performance.now();
   const child = spawn('npm', ['run', name], { stdio: ['inherit', 'pipe', 'pipe'] });
 
   const chunks: Buffer[] = [];
-  child.stdout.on('data', (chunk: Buffer) => chunks.push(chunk)).pipe(process.stdout);
-  child.stderr.on('data', (chunk: Buffer) => chunks.push(chunk)).pipe(process.stderr);
+  child.stdout.on('data', (chunk: Buffer) => chunks.push(chunk));
+  child.stderr.on('data', (chunk: Buffer) => chunks.push(chunk));
+  if (!isInBackground) {
+    child.stdout.pipe(process.stdout);
+    child.stderr.pipe(process.stderr);
+  }
 
   await once(child, 'close');
-  return {
-    name,
-    ms: performance.now() - startMs,
-    hasPassed: child.exitCode === 0,
-    output: Buffer.concat(chunks).toString(),
-  };
+  const output = Buffer.concat(chunks).toString();
+  if (isInBackground) process.stdout.write(output);
+  return { name, ms: performance.now() - startMs, hasPassed: child.exitCode === 0, output };
 }
 
+const names = process.argv.slice(2);
 const stages: Stage[] = [];
-for (const name of process.argv.slice(2)) stages.push(await runStage(name));
+
+async function runBackgroundStages(): Promise<void> {
+  for (const name of names) if (BACKGROUND_STAGES.has(name)) stages.push(await runStage(name));
+}
+
+const background = runBackgroundStages();
+for (const name of names) {
+  if (name === BROWSER_STAGE) await background;
+  if (!BACKGROUND_STAGES.has(name)) stages.push(await runStage(name));
+}
+await background;
 
 const failed = stages.filter(({ hasPassed }) => !hasPassed);
 for (const { name, output } of failed) {

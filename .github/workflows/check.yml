@@ -33,10 +33,10 @@ jobs:
             run: npm run test:build && npm run test:browser -- --shard 2/2
           - name: Package
             node: 26
-            run: node scripts/lib/ensure-browsers.ts && node scripts/check.ts test:build test:package
+            run: node scripts/check.ts test:build test:package
           - name: Newest Node
             node: latest
-            run: node scripts/lib/ensure-browsers.ts && node scripts/check.ts test test:build test:package
+            run: node scripts/check.ts test test:build test:package
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:

@@ -27,7 +27,7 @@ jobs:
           - name: Browser tests 3/3
             run: npm run test:build && npm run test:browser -- --shard 3/3
           - name: Package
-            run: node scripts/lib/ensure-browsers.ts && node scripts/check.ts test:build test:package
+            run: node scripts/check.ts test:build test:package
     runs-on: ubuntu-latest
     # As root on Debian, the checks install the browsers and JavaScript engines themselves.
     container:
