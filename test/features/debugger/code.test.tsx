@@ -287,18 +287,25 @@ it.each(['secret', 'exercise', 'question'] as const)('gives nothing away: %s', a
   expect(screen.getAllByText(listing.concealed[reason])).toHaveLength(2);
 });
 
-it.each(DEMONSTRATIONS)('the demonstration of $rule leads to an event that shows the mistake', (demonstration) => {
-  const { rule, script } = demonstration;
-  const scenario = script === null ? demonstration.scenario : compile(script);
-  act(() => openMistake(scenario));
-  render(<MistakeDiff rule={rule} scenario={scenario} />);
+// One pane shows them in turn, because mounting its hundreds of rows costs more than a demonstration.
+it('each demonstration leads to an event that shows its mistake', () => {
+  openDefaultRun();
   render(<CodePane />);
   render(<EventCard />);
 
-  const hasDiff = rule in BUG_PATCHES || rule in READ_BUG_PATCHES;
-  expect(find('.code-diff [data-change]') !== null).toBe(hasDiff);
-  expect(find('.code-path :is([data-mark][data-change="wrong"], [data-change="removed"])') !== null).toBe(hasDiff);
-  expect(find('.event-reason[data-against-raft]')).toHaveTextContent('Raft');
+  for (const demonstration of DEMONSTRATIONS) {
+    const { rule, script } = demonstration;
+    const scenario = script === null ? demonstration.scenario : compile(script);
+    act(() => openMistake(scenario));
+    const diff = render(<MistakeDiff rule={rule} scenario={scenario} />);
+
+    const hasDiff = rule in BUG_PATCHES || rule in READ_BUG_PATCHES;
+    const changedLine = find('.code-path :is([data-mark][data-change="wrong"], [data-change="removed"])');
+    expect.soft(find('.code-diff [data-change]') !== null, rule).toBe(hasDiff);
+    expect.soft(changedLine !== null, rule).toBe(hasDiff);
+    expect.soft(find('.event-reason[data-against-raft]')?.textContent, rule).toContain('Raft');
+    diff.unmount();
+  }
 });
 
 it('starts at the path, and leads by keyboard to the line that sent a message and back', async () => {
