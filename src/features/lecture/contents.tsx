@@ -101,7 +101,6 @@ export default function Contents({ hasContinue = false }: { readonly hasContinue
       <p>
         {hasBegun ? lectures.readCount(doneCount, rows.length) : lectures.holds(rows.length - slides, slides, whatIfs)}
       </p>
-      <LecturerLine lecture={lecture} />
       {hasBegun && (
         <div className="contents-progress" aria-hidden="true">
           {rows.map(({ index, progress }) => (
@@ -109,6 +108,7 @@ export default function Contents({ hasContinue = false }: { readonly hasContinue
           ))}
         </div>
       )}
+      <LecturerLine lecture={lecture} />
       <ol>
         {rows.map((row) => (
           <ContentsRow key={row.index} row={row} isCurrent={row.index === (hasContinue ? next?.index : openIndex)} />

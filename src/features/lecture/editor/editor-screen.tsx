@@ -39,11 +39,7 @@ export default function EditorScreen() {
     <>
       {lecture === undefined ? <SceneBar /> : <LectureBar lecture={lecture} />}
       <main className="author lecture-editor">
-        {lecture?.unreadable !== undefined && (
-          <p>
-            <mark>{lectures.unreadable(lecture.unreadable.length)}</mark>
-          </p>
-        )}
+        {lecture?.unreadable !== undefined && <mark>{lectures.unreadable(lecture.unreadable.length)}</mark>}
         {lecture !== undefined && lecture.entries.length > 0 && <Filmstrip lecture={lecture} openKey={itemKey} />}
         {lecture?.entries.length === 0 && <FirstItemChoices />}
         {hasItem && (
