@@ -75,7 +75,7 @@ async function runLogsCommand(args: LogsArguments, originalIo: CliIo): Promise<E
     const { describe, noneFits } = texts.logFormat;
     printDiagnostics([args.format === null ? describe : fillTemplate(noneFits, { format: args.format })], io);
   }
-  if (unknown.length === read.value.files.length) return ExitCode.badInput;
+  if (read.value.files.every(({ telling, isMixed }) => telling === 0 || isMixed)) return ExitCode.badInput;
 
   io.progress?.('Analyzing the logs');
   const report = diagnoseClusterLogs(args.neutral ? anonymizeLogs(read.value) : read.value);

@@ -173,6 +173,7 @@ function isCauseConfirmed(
       (fault) => fault.server === server && isKind(fault) && overlaps(fault, during, truth.nearUs),
     );
   switch (cause.kind) {
+    case 'replaced':
     case 'unknown':
       return true;
     case 'shutdown':

@@ -33,7 +33,7 @@ describe('a term that goes back', () => {
   const restart = (term: number, lastIndex: number): string =>
     `02:00.0 newRaft a [peers: [], term: ${term}, commit: 0, applied: 0, lastindex: ${lastIndex}, lastterm: ${term}]`;
 
-  it('is a violation, and hides no second leader of that term', () => {
+  it('is a violation if a peer saw that term, and hides no second leader of that term', () => {
     const { safety } = analyzeSampleLogs([
       etcd('a.log', ...follows, restart(4, 9), '02:01.0 a became leader at term 5'),
       etcd('b.log', '00:01.1 b received MsgVoteResp from a at term 5', '00:01.1 b became leader at term 5'),
@@ -46,6 +46,7 @@ describe('a term that goes back', () => {
 
   it.each([
     ['had no time to save it', [...follows.slice(0, 1), restart(4, 9)]],
+    ['ran on while its disk hung', [...follows, '00:02.5 a became pre-candidate at term 5', restart(4, 9)]],
     ['has lost its data', [...follows, restart(0, 0)]],
     ['was restored from a snapshot', [...follows, restart(1, 3)]],
   ])('is only a finding if the server %s', (_, lines) => {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fillTemplate } from '#texts/template.ts';
 import { sampleCases, sampleSeeds } from '../../../test/level.ts';
+import { runCliInMemory } from '../../../test/package/cli/memory-io.ts';
 import { anyOf, consecutive, patternOf, startingWith } from '../../../test/text-patterns.ts';
 import { localizeLogReport } from '../src/describe/report.ts';
 import type { DiagnoseTexts } from '../src/texts/index.ts';
@@ -88,15 +89,6 @@ describe.each(sampleCases(SAMPLE_CLUSTERS, 4, 'release'))('the report about %s',
     expect(wrongAbout([log])).toEqual([]);
   });
 
-  it('makes no false claim if one file interleaves the lines of all servers, without names', () => {
-    expect(wrongAbout([mergeLogs(logs)])).toEqual([]);
-  });
-
-  it('makes no false claim if one file interleaves the lines of two servers, without names', () => {
-    for (let index = 1; index < logs.length; index++)
-      expect(wrongAbout(logs.toSpliced(index - 1, 2, mergeLogs(logs.slice(index - 1, index + 1))))).toEqual([]);
-  });
-
   it.each(LOG_DAMAGE_KINDS)('makes no false claim if %s', (damage) => {
     const wrong: string[] = [];
     for (const seed of SEEDS)
@@ -147,10 +139,21 @@ it('words counts as what the log reports, not what happened, in both languages',
   expect(textIn(zhHans)).toMatch(/n1 的磁盘很慢：日志记录了 [23] 次耗时过长的写入。/);
 });
 
-it('names the file that mixes the lines of several servers without their names', () => {
-  const { about } = toEnglishReportText(analyzeSampleLogs([mergeLogs(loadSampleLogs('etcd-cluster'))]));
-  expect(about).toContain(fillTemplate(en.clusterLogs.summary.mixed, { file: 'all.log' }));
-});
+it.each(['etcd-cluster', 'etcd-journald', 'hashicorp-cluster'] as const)(
+  'refuses a file that mixes the lines of the servers of %s without their names',
+  async (cluster) => {
+    const [first, ...others] = loadSampleLogs(cluster);
+    const refusal = fillTemplate(en.clusterLogs.summary.mixed, { file: 'all.log' });
+    const mixed = mergeLogs(others);
+
+    const { exit, errors } = await runCliInMemory('logs all.log', { 'all.log': mixed.lines.join('\n') });
+    expect([exit, errors.trim()]).toEqual([2, refusal]);
+
+    const report = analyzeSampleLogs([mixed, ...(first ? [first] : [])]);
+    expect(report.spans).toHaveLength(1);
+    expect(toEnglishReportText(report).about).toContain(refusal);
+  },
+);
 
 it('reports times even if no line lists the voters', () => {
   const lines = loadSampleLogs('etcd-cluster').flatMap((log) =>

@@ -40,7 +40,10 @@ const summaryOf = (...logs: SampleLogFile[]): string => toEnglishReportText(anal
 
 const { causes, lengths, reasons } = en.clusterLogs;
 const between = (least: string, most: string): string => fillTemplate(lengths.between, { least, most });
-const outage = (duration: string, from: string | RegExp = /\S+/): RegExp =>
+/** None of these logs states its election timeout. */
+const assuming = (length: string): string => fillTemplate(lengths.assuming, { length, timeout: between('1', '5 s') });
+const orEarlier = (time: string): string => fillTemplate(en.clusterLogs.summary.orEarlier, { time });
+const outage = (duration: string, from: string | RegExp = /.+?/): RegExp =>
   patternOf(en.clusterLogs.summary.leaderlessOnce, { duration, from });
 
 const KILLED = 'etcd.service: Main process exited, code=killed, status=9/KILL';
@@ -109,7 +112,7 @@ it('reports both bounds if all machines lost power and no log records when', () 
     ...leaderLines('b2', 22, 3),
   );
   expect(summaryOf(journal('n1', ...leaderLines('a1', 1, 2), ...boots), follower)).toMatch(
-    inOrder(outage(between('2', '21 s')), reasons.booted),
+    inOrder(outage(assuming(between('2', '21 s'))), reasons.booted),
   );
 });
 
@@ -126,7 +129,7 @@ describe('when all servers exit without logging it', () => {
     expect(report.serverFaults.map(({ fromUs }) => fromUs)).toEqual(Array(3).fill(report.serverFaults[0]?.fromUs));
     expect(toEnglishReportText(report).summary).toMatch(
       inOrder(
-        outage(between('2 s', '1 min 41 s')),
+        outage(assuming(between('2 s', '1 min 41 s'))),
         patternOf(causes.endedTogether, { leader: 'a1', peers: 'b2 and c3' }),
       ),
     );
@@ -135,7 +138,7 @@ describe('when all servers exit without logging it', () => {
 
   it('any line from the leader shows that it was still running', () => {
     const chatter = [20, 40, 60].map((second): Line => [second, 'finished scheduled compaction']);
-    expect(summaryOf(...logsWith(...chatter))).toMatch(outage(between('2', '42 s')));
+    expect(summaryOf(...logsWith(...chatter))).toMatch(outage(assuming(between('2', '42 s'))));
   });
 });
 
@@ -175,7 +178,7 @@ it('reports the time without a majority after a leader was stopped while another
 it('reports that a leader exited, although no line shows how long there was no leader', () => {
   expect(summaryOf(journal('n1', ...leaderLines('a1', 1, 2), [30, 'starting an etcd server']))).toMatch(
     consecutive(
-      patternOf(en.clusterLogs.summary.leaderlessOnce, { duration: 'an unknown time', from: '08:00:30.0' }),
+      patternOf(en.clusterLogs.summary.leaderlessOnce, { duration: 'an unknown time', from: orEarlier('08:00:30.0') }),
       patternOf(causes.ended, { leader: 'a1' }),
     ),
   );
@@ -291,12 +294,6 @@ describe('hashicorp/raft', () => {
     );
   });
 
-  it('infers a short outage if a follower kept running and did not miss the leader', () => {
-    const again = consul('s1', ...leads(11, 2), [40, 'initial configuration: index=1'], follows(40));
-    const late: Line = [41, misses[1]];
-    expect(summaryOf(again, consul('s2', follows(10), late, ...leads(41, 3)))).toMatch(outage(between('1', '3 s')));
-  });
-
   it('infers no leader when a candidate only learns of a higher term', () => {
     const lines: Line[] = [
       misses,
@@ -304,9 +301,7 @@ describe('hashicorp/raft', () => {
       [23.001, 'newer term discovered'],
       follows(23.001),
     ];
-    expect(summaryOf(consul('s2', follows(10), ...lines))).toMatch(
-      outage(fillTemplate(lengths.atLeast, { least: '1 s' })),
-    );
+    expect(summaryOf(consul('s2', follows(10), ...lines))).toContain(en.clusterLogs.summary.unknownLeader);
   });
 
   it('infers a pause when a leader steps down without naming an unreachable server', () => {
@@ -324,7 +319,10 @@ it('finds the previous leader if it is named in the same second as the next one'
   );
   expect(summaryOf(log)).toMatch(
     consecutive(
-      patternOf(en.clusterLogs.summary.leaderlessOnce, { duration: '1 to 2 s', from: '08:00:09.0' }),
+      patternOf(en.clusterLogs.summary.leaderlessOnce, {
+        duration: assuming('up to 16 s'),
+        from: orEarlier('08:00:10.0'),
+      }),
       patternOf(causes.unheard, { peer: 'b2', leader: 'a1' }),
     ),
   );

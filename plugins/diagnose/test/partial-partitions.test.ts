@@ -24,5 +24,14 @@ function lineAt(second: number, fact: LogFact): ClusterLogEvent {
 
 function leaderPeriod(term: number, from: number, to: number): LoggedLeaderPeriod {
   const times = { fromUs: from * SECOND_US, toUs: to * SECOND_US };
-  return { leader: 'n1', term, ...times, evidence: [], end: null, isHearsay: false };
+  return {
+    leader: 'n1',
+    term,
+    ...times,
+    evidence: [],
+    end: null,
+    isHearsay: false,
+    ledUs: 0,
+    watchedUntilUs: Infinity,
+  };
 }

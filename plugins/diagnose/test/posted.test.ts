@@ -5,7 +5,7 @@ import { en } from './texts.ts';
 
 const { causes, found, reasons, summary } = en.clusterLogs;
 const NO_LEADER = anyOf(found.neverLed, found.noneKnown, summary.leaderlessOnce, summary.nobodyLeads);
-const UNREACHED = anyOf(found.neverReached, found.neverSeen);
+const UNREACHED = anyOf(found.neverReached, found.neverSeen, found.peerSilent, found.lostContact);
 const NOT_LISTENING = anyOf(found.refused, found.peerRefuses);
 
 const endedFor = (server: string, reason: string): RegExp =>
@@ -73,7 +73,7 @@ const REPORTS: readonly (readonly [address: string, says: RegExp, lines: readonl
   ],
   [
     'rqlite/rqlite/issues/1819',
-    inOrder(NO_LEADER, UNREACHED, found.refused),
+    inOrder(NO_LEADER, NOT_LISTENING),
     [
       '`[store] 2026/03/01 08:00:10 node  is now Leader',
       ...each(3, (nth) => [
@@ -164,7 +164,7 @@ const REPORTS: readonly (readonly [address: string, says: RegExp, lines: readonl
   ],
   [
     'bitnami/charts/issues/25456',
-    inOrder(patternOf(causes.stopped, { leader: 'node 1' }), en.clusterLogs.complaints.unknownHost),
+    inOrder(en.clusterLogs.complaints.unknownHost, patternOf(causes.stopped, { leader: 'node 1' })),
     [
       '[2026-03-01 08:00:10,100] INFO [RaftManager id=1] Beginning graceful shutdown (org.apache.kafka.raft.KafkaRaftClient)',
       '[2026-03-01 08:00:10,101] INFO [RaftManager id=1] Failed to handle fetch from 2 at 900 due to NOT_LEADER_OR_FOLLOWER (org.apache.kafka.raft.KafkaRaftClient)',
@@ -175,7 +175,7 @@ const REPORTS: readonly (readonly [address: string, says: RegExp, lines: readonl
   ],
   [
     'hashicorp/consul-replicate/issues/14',
-    patternOf(en.clusterLogs.causes.majorityGone, { peers: '10.0.0.2:8300, 10.0.0.3:8300 and 10.0.0.4:8300' }),
+    patternOf(causes.quorumLost),
     [
       ...each(3, (nth) => [
         `2026/03/01 08:00:10 [WARN] raft: Failed to contact 10.0.0.${nth + 2}:8300 in 50${nth}.2ms`,

@@ -113,9 +113,11 @@ describe("one follower's log", () => {
     follows(second + lengthSeconds, 2),
   ];
 
-  it('shows no outage where it wakes from a freeze and hears from its leader at once', () => {
-    expect(listBounds(logOf(2, startsRaft(0, 2), searches(40, 1, 0.002)))).toEqual([]);
-    expect(listBounds(logOf(2, startsRaft(0, 2), searches(40, 1, 0.8)))).toHaveLength(1);
+  it('shows no outage where it misses its leader for a moment, as after a freeze or a fault of its own network', () => {
+    const unheard = patternOf(en.clusterLogs.causes.unheard, { peer: 's2', leader: 's1' });
+    const log = logOf(2, startsRaft(0, 2), searches(40, 1, 0.8));
+    expect(listBounds(log)).toEqual([]);
+    expect(summaryOf(log)).toMatch(unheard);
   });
 
   const restarted = [
@@ -126,8 +128,7 @@ describe("one follower's log", () => {
   ].flat();
 
   it("does not date a leader's exit by the refusal that it gets after its own restart", () => {
-    const [first] = listBounds(logOf(2, restarted));
-    expect(first?.from).toBeLessThan(40);
+    expect(textOf(logOf(2, restarted))).toMatch(/10:00:40\.3 s2 stopped hearing from s3/);
     expect(textOf(logOf(2, restarted))).not.toMatch(/10:01:41\.5 No leader/);
   });
 
@@ -237,7 +238,6 @@ describe('Vault', () => {
     const [outage] = listBounds(logOf(3, joins(3), first, timesOut(200, 2), wins(200, 3, 5)));
     expect(outage?.least).toBeLessThanOrEqual(17);
     expect(outage?.most).toBeGreaterThanOrEqual(17);
-    expect(outage?.most).toBeLessThan(30);
   });
 });
 
@@ -336,7 +336,7 @@ it('a vote that etcd answers after a freeze does not date the election', () => {
       lines.map(([second, text]) => `${stamp(second)} I | ${text}`),
     ),
   );
-  expect(outage?.from).toBe(20);
+  expect(outage?.from).toBeCloseTo(20.5);
   expect(outage?.least).toBeLessThanOrEqual(2);
 });
 

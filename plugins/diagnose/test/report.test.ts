@@ -138,7 +138,7 @@ const INJECTED_FAULTS: { readonly [C in SampleClusterName]: readonly (readonly [
     [
       '03:45:20.6',
       consecutive(
-        patternOf(causes.cutOff, { leader: 'server-1', peers: 'server-2 and server-3' }),
+        patternOf(causes.cutOffAndLeft, { leader: 'server-1', peers: 'server-2 and server-3' }),
         elected('server-3', 4),
       ),
     ],
@@ -162,7 +162,7 @@ const INJECTED_FAULTS: { readonly [C in SampleClusterName]: readonly (readonly [
     [
       '13:46:30.3',
       consecutive(
-        patternOf(causes.cutOff, { leader: 'server-1', peers: 'server-2 and server-3' }),
+        patternOf(causes.cutOffAndLeft, { leader: 'server-1', peers: 'server-2 and server-3' }),
         elected('server-2'),
       ),
     ],
@@ -246,9 +246,12 @@ it.each([
   [
     'hashicorp-cluster',
     consecutive(
-      patternOf(summary.leaderless, { count: 3, total: '7 to 8.9 s' }),
+      patternOf(summary.leaderless, {
+        count: 3,
+        total: fillTemplate(en.clusterLogs.lengths.assuming, { length: '7 to 8.9 s', timeout: '1 s' }),
+      }),
       patternOf(summary.longest, { duration: '3.2 s', from: '03:45:20.6' }),
-      patternOf(causes.cutOff, { leader: 'server-1', peers: 'server-2 and server-3' }),
+      patternOf(causes.cutOffAndLeft, { leader: 'server-1', peers: 'server-2 and server-3' }),
     ),
   ],
   // The final shutdown does not count as an outage.

@@ -30,10 +30,12 @@ function withWholeSeconds({ name, lines }: SampleLogFile): SampleLogFile {
 }
 
 const VOTERS = 'voters=(161 178 195)'; // a1, b2 and c3
+const TIMEOUT = 'etcdserver: election = 1000ms';
 const START: Lines = [
   [1, 'etcdmain: etcd Version: 3.4.23'],
   [1.1, 'raft: newRaft a1 [peers: [], term: 1, commit: 3, applied: 0, lastindex: 3, lastterm: 1]'],
   [1.2, `raft: a1 switched to configuration ${VOTERS}`],
+  [1.2, TIMEOUT],
 ];
 /** a1 wins term 2. */
 const ELECTION: Lines = [
@@ -207,7 +209,7 @@ it('does not claim that a server came back with a higher term if it may have fol
 it('does not claim that a server never ran if a log may be its own', () => {
   const missed = '2026-01-02T03:04:09Z [WARN]  raft: failed to contact: server-id=s3 time=520ms';
   const ran = '2026-01-02T03:04:05Z [INFO]  raft: entering follower state: follower="Node at 10.0.0.3:7000 [Follower]"';
-  const other = { name: 's1.log', lines: [missed] };
+  const other = { name: 's1.log', lines: ['2026-01-02T03:04:05Z [INFO]  raft: entering leader state', missed] };
   expect(textOf(other)).toMatch(anyOf(en.clusterLogs.found.neverSeen, en.clusterLogs.found.neverReached));
   expect(textOf(other, { name: 's3.log', lines: [ran] })).not.toMatch(
     anyOf(en.clusterLogs.found.neverSeen, en.clusterLogs.found.neverReached),
@@ -224,6 +226,7 @@ const FOLLOWER: Lines = [
 it('does not claim that there is no leader given a single log that does not list the voters', () => {
   const leader: Lines = [
     ...START.slice(0, 2),
+    [1.2, TIMEOUT],
     ...ELECTION,
     [9, 'raft: a1 stepped down to follower since quorum is not active'],
     [12, 'raft: a1 became follower at term 2'],

@@ -4,8 +4,10 @@ import type { LostElectionStreak } from '../model/conclusions/lost-elections.ts'
 import {
   type ElectionWinner,
   getMaxOutageUs,
+  getMinOutageUs,
   isReportableOutage,
   type LeaderChangeFinding,
+  type LeaderlessPeriod,
   type LogFinding,
   MIN_OUTAGE_US,
 } from '../model/conclusions/report.ts';
@@ -179,7 +181,9 @@ function describePartition(finding: FaultFinding, to: string, { texts, names }: 
     finding.peers.length === 0
       ? [found.lostAll, found.cutOffFromAllToTheEnd, found.cutOffFromAll]
       : [found.lostContact, found.cutOffToTheEnd, found.cutOff];
-  const head = finding.isEndUnknown === true ? lost : finding.toUs === null ? lasting : over;
+  let head: typeof lost | typeof lasting | typeof over | typeof found.unheard = finding.toUs === null ? lasting : over;
+  if (finding.isEndUnknown === true) head = lost;
+  if (finding.isHearsay === true && finding.peers.length > 0) head = found.unheard;
   return [
     fillTemplate(head, { servers: names(finding.servers), peers: names(finding.peers), to }),
     ...(finding.isOneWay === true ? [found.oneWay] : []),
@@ -213,26 +217,31 @@ function describeFailedStarts(
   ];
 }
 
-/** A minimum and maximum duration that differ by less than this are shown as one value. */
-const NEGLIGIBLE_RANGE_US = 500_000;
+type OutageSpan = Pick<LeaderlessPeriod, 'finding' | 'toUs'>;
 
-/** Formats how long there was no leader, for example `3.3 s`, `11 to 13 s` or `at least 2.5 s`. */
-export function formatOutageDuration(change: LeaderChangeFinding, endUs: number, texts: DiagnoseTexts): string {
-  return formatDurationBounds((change.toUs ?? endUs) - change.fromUs, [change], texts);
+/** A minimum and maximum duration that differ by less than this are shown as one value. */
+const NEGLIGIBLE_RANGE_US = 100_000;
+
+/** Formats how long there was no leader in total, for example `3.3 s`, `11 to 13 s` or `at least 2.5 s`. */
+export function formatOutageBounds(outages: readonly OutageSpan[], texts: DiagnoseTexts): string {
+  const minUs = outages.reduce((sum, { finding, toUs }) => sum + getMinOutageUs(finding, toUs), 0);
+  const maxUs = outages.reduce((sum, { finding }) => sum + getMaxOutageUs(finding), 0);
+  const isUnknown = maxUs === Infinity && minUs < MIN_OUTAGE_US;
+  return isUnknown ? texts.clusterLogs.lengths.unknown : formatDurationRange(minUs, maxUs, texts);
 }
 
-/** Formats the total length of some outages, of which `minUs` is proven. */
-export function formatDurationBounds(
-  minUs: number,
-  changes: readonly LeaderChangeFinding[],
-  texts: DiagnoseTexts,
-): string {
+/** Formats the same bounds, with the election timeout that they assume. */
+export function formatOutageDuration(outages: readonly OutageSpan[], texts: DiagnoseTexts): string {
   const { lengths } = texts.clusterLogs;
-  const maxUs = changes.reduce((sum, change) => sum + getMaxOutageUs(change), 0);
+  const length = formatOutageBounds(outages, texts);
+  const assumed = outages.find(({ finding }) => finding.assumedTimeoutUs)?.finding.assumedTimeoutUs;
+  if (assumed === undefined || length === lengths.unknown) return length;
+  return fillTemplate(lengths.assuming, { length, timeout: formatDurationRange(...assumed, texts) });
+}
+
+function formatDurationRange(minUs: number, maxUs: number, { clusterLogs: { lengths } }: DiagnoseTexts): string {
   const least = formatReportDuration(minUs);
-  const isStartUnknown = changes.some(({ before, earliestUs, fromUs }) => before === null && earliestUs === fromUs);
-  if (maxUs === Infinity || isStartUnknown)
-    return minUs < MIN_OUTAGE_US ? lengths.unknown : fillTemplate(lengths.atLeast, { least });
+  if (maxUs === Infinity) return fillTemplate(lengths.atLeast, { least });
   const most = formatReportDuration(maxUs);
   if (maxUs - minUs < NEGLIGIBLE_RANGE_US || most === least) return least;
   if (minUs < MIN_OUTAGE_US) return fillTemplate(lengths.atMost, { most });
@@ -247,7 +256,7 @@ function describeLeaderChange(change: LeaderChangeFinding, context: ReportFormat
     toUs === null
       ? found.noLeaderToTheEnd
       : fillTemplate(toUs === latestUs ? found.noLeader : found.noLeaderFor, {
-          duration: formatOutageDuration(change, toUs, texts),
+          duration: formatOutageDuration([{ finding: change, toUs }], texts),
           to: clock(toUs),
         });
   const gap = toUs === null || isReportableOutage(change, toUs) ? [head] : [];
@@ -351,8 +360,6 @@ export function describeOutageCause(
   { texts, name, names }: ReportFormatContext,
 ): string {
   const { causes } = texts.clusterLogs;
-  if (cause.kind === 'challenged' && cause.peer !== null && (before ?? cause.peer) === cause.peer)
-    return fillTemplate(causes.cameBack, { peer: name(cause.peer) });
   if (before === null) return causes.nobodyKnown;
 
   const leader = name(before);
@@ -361,10 +368,13 @@ export function describeOutageCause(
       if (cause.isOrdered === null) return fillTemplate(causes.handedOver, { leader });
       return fillTemplate(cause.isOrdered ? causes.ordered : causes.stopping, { leader });
     case 'cutOff':
-      return fillTemplate(cause.peers.length === 0 ? causes.quorumLost : causes.cutOff, {
+      if (cause.peers.length === 0) return fillTemplate(causes.quorumLost, { leader });
+      return fillTemplate(cause.hasSteppedDown ? causes.cutOffAndLeft : causes.cutOff, {
         leader,
         peers: names(cause.peers),
       });
+    case 'removed':
+      return fillTemplate(cause.hasSteppedDown ? causes.removedAndLeft : causes.removed, { leader });
     case 'shutdown':
       return fillTemplate(causes.shutdown, { peers: names(cause.peers), count: cause.peers.length });
     case 'majorityGone': {
@@ -381,10 +391,8 @@ export function describeOutageCause(
     case 'returned':
     case 'timeouts':
     case 'unheard':
-      return fillTemplate(causes[cause.kind], { leader, peer: name(cause.peer) });
     case 'challenged':
-      if (cause.peer === null) return fillTemplate(causes.challengedBySome, { leader });
-      return fillTemplate(causes.challenged, { leader, peer: name(cause.peer) });
+      return fillTemplate(causes[cause.kind], { leader, peer: name(cause.peer) });
     default:
   }
 

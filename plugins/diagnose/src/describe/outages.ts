@@ -1,10 +1,11 @@
 import {
   type ClusterLogReport,
   getMaxOutageUs,
+  getMinOutageUs,
   type LeaderChangeFinding,
   listLeaderlessPeriods,
 } from '../model/conclusions/report.ts';
-import { IntervalIndex, type ServerFault } from '../model/conclusions/server-faults.ts';
+import type { ServerFault } from '../model/conclusions/server-faults.ts';
 import type { ServerKey } from '../model/recording.ts';
 
 /**
@@ -15,49 +16,35 @@ export function outagesToJson(report: ClusterLogReport) {
   const { servers, timeoutUs, files } = report;
   const isCoarse = files.some((file) => file.isCoarse);
   const truncationOffsetUs = (us: number): number => (isCoarse && us % 1e6 === 0 ? 500_000 : 0);
-  const lost = new IntervalIndex(report.findings.flatMap((finding) => ('lost' in finding ? finding.lost : [])));
 
   return listLeaderlessPeriods(report).map(({ finding, fromUs, toUs }) => {
-    const { latestUs } = finding;
+    const { latestUs, assumedTimeoutUs } = finding;
+    const maxUs = getMaxOutageUs(finding);
     const [cause, blamed] = attributeOutage(finding);
-    // If a server rejoined with a higher term, it may have got that term from others that were isolated with it, so
-    // also blame the servers that were losing elections just before the outage.
-    const alone = cause[0] === 'returned' ? lost.during(fromUs - 2 * timeoutUs, fromUs - 1) : [];
-    const who = [...blamed, ...alone.map(({ server }) => server)];
-    if (finding.lacksMajority) {
-      for (const { server } of finding.absent) who.push(server);
-      // If the leader's log is missing, blame the leader too: it may have exited with the others.
-      if (servers.some(({ key, hasLog }) => key === finding.before && !hasLog)) who.push(finding.before);
-    }
+    const who = [...blamed, ...(finding.lacksMajority ? finding.absent.map(({ server }) => server) : [])];
 
     const isOngoing = finding.toUs === null || (latestUs === null && Number(report.toUs) - toUs < timeoutUs / 2);
     const afterUs = Math.max(truncationOffsetUs(toUs), estimateExtraUs((latestUs ?? report.toUs ?? toUs) - toUs));
     return {
       from: formatIsoTimestamp(fromUs + truncationOffsetUs(fromUs) - estimateEarlierStartUs(finding, timeoutUs)),
       to: isOngoing ? null : formatIsoTimestamp(toUs + afterUs),
-      leastSeconds: (toUs - fromUs) / 1e6,
-      mostSeconds: latestUs === null ? null : getMaxOutageUs(finding) / 1e6,
+      leastSeconds: getMinOutageUs(finding, toUs) / 1e6,
+      mostSeconds: maxUs === Infinity ? null : maxUs / 1e6,
+      ...(assumedTimeoutUs && { assumedTimeoutSeconds: assumedTimeoutUs.map((us) => us / 1e6) }),
       cause: [...new Set(cause)].slice(0, 2),
       who: servers.filter(({ key }) => who.includes(key)).map(({ label }) => label),
     };
   });
 }
 
-/**
- * Estimates how far an outage extends beyond its proven start or end, given the most that it could extend. The true
- * time usually lies near the proven one.
- */
+/** Estimates how far an outage extends beyond its proven start or end. The true time usually lies near that. */
 const estimateExtraUs = (uncertaintyUs: number): number => Math.min(uncertaintyUs / 2, 800_000);
 
 /** Estimates how much earlier a leaderless period began than the logs can prove. */
-function estimateEarlierStartUs(
-  { cause, before, after, fromUs, earliestUs }: LeaderChangeFinding,
-  timeoutUs: number,
-): number {
+function estimateEarlierStartUs({ cause, fromUs, toUs, earliestUs }: LeaderChangeFinding, timeoutUs: number): number {
   const uncertaintyUs = fromUs - earliestUs;
-  // The challenger won, so assume the earliest start: had the old leader kept replicating while the challenger was
-  // away, the others would have refused to vote for its older log.
-  if (cause.kind === 'challenged' && cause.peer === after?.leader && before !== null) return uncertaintyUs;
+  // A follower waits for one to two timeouts.
+  if (cause.kind === 'unheard' && fromUs === toUs) return Math.min(uncertaintyUs, 1.5 * timeoutUs);
   // If no server was left to notice that the leader was gone, the logs do not show when it happened. Two thirds of the
   // uncertain range fitted test clusters best.
   const isLost = ['ended', 'unknown', 'majorityGone'].includes(cause.kind) && uncertaintyUs > 2 * timeoutUs;
@@ -77,7 +64,7 @@ type Attribution = readonly [causes: readonly string[], who: readonly (ServerKey
 function attributeOutage({ cause, before, absent }: LeaderChangeFinding): Attribution {
   const attributeToFaults = (who: Attribution[1]): Attribution => {
     const labels = absent.filter(({ server, kind }) => who.includes(server) && kind !== 'cutOff').map(getCauseLabels);
-    if (labels.length === 0) return [cause.kind === 'ended' ? ['killed', 'stopped'] : ['unknown'], who];
+    if (labels.length === 0) return [['unknown'], who];
 
     const firstLabels = labels.flatMap((some) => some.slice(0, 1));
     return [[...firstLabels, ...labels.flat()], who];
@@ -89,13 +76,16 @@ function attributeOutage({ cause, before, absent }: LeaderChangeFinding): Attrib
       return attributeToFaults(cause.peers);
     case 'cutOff': {
       const others = absent.filter(({ kind, server }) => kind !== 'cutOff' && server !== before);
+      const isNetwork = absent.some(({ kind, isOneSided }) => kind === 'cutOff' && !isOneSided);
       return [
-        ['network', ...others.flatMap(getCauseLabels), ...(cause.isHearsay ? ['paused'] : [])],
+        [isNetwork ? 'network' : 'unknown', ...others.flatMap(getCauseLabels)],
         [before, ...others.map(({ server }) => server)],
       ];
     }
     case 'unheard':
-      return [['network', 'paused'], [before]];
+    case 'replaced':
+    case 'unknown':
+      return [['unknown'], [before]];
     case 'slow':
       if (cause.what === 'diskFull') return [['disk full'], [before]];
       return [[cause.what === 'diskFailed' ? 'unknown' : 'paused'], [before]];
@@ -108,8 +98,6 @@ function attributeOutage({ cause, before, absent }: LeaderChangeFinding): Attrib
       return [['removed'], [before]];
     case 'timeouts':
       return [['timeouts'], [cause.peer]];
-    case 'unknown':
-      return attributeToFaults([before, ...absent.map(({ server }) => server)]);
     default:
       return attributeToFaults([before]);
   }
@@ -131,6 +119,10 @@ const CAUSE_LABELS: Partial<Record<ServerFault['kind'] | NonNullable<ServerFault
 };
 
 function getCauseLabels({ kind, why, failedStarts, fromUs, toUs, peers }: ServerFault): string[] {
+  // The lines that say why it ended may be missing.
+  const isLogCut = kind === 'vanished' ? toUs === null : kind === 'ended' && peers.length === 0;
+  if (isLogCut && why !== 'booted') return ['unknown'];
+
   const labels = CAUSE_LABELS[kind] ?? (failedStarts && why !== 'removed' ? ['crash loop'] : why && CAUSE_LABELS[why]);
   if (labels !== undefined || kind === 'failed') return labels ?? ['unknown'];
   // No machine reboots within two seconds, so a server that is back that quickly did not lose power.

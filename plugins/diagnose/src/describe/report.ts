@@ -6,6 +6,7 @@ import {
   type ClusterLogReport,
   isInferredFinding,
   isPlannedOutage,
+  type LeaderChangeFinding,
   type LogFinding,
   listOutages,
   listOutagesBySeverity,
@@ -19,7 +20,6 @@ import {
   describeOutageCause,
   describeOutageRecovery,
   type FormattedFinding,
-  formatDurationBounds,
   formatOutageDuration,
   type ReportFormatContext,
 } from './findings.ts';
@@ -74,9 +74,10 @@ export function localizeLogReport(
   };
 }
 
-/** Names the files that were read in part, or that say nothing about Raft. Every form of the report shows these. */
+/** Names the files that were left out or read in part, or that say nothing about Raft. Every form of the report shows these. */
 export function listReadWarnings(files: readonly LogFileInfo[], { clusterLogs: { summary } }: DiagnoseTexts): string[] {
-  return files.flatMap(({ name: file, lines, telling, isCutShort, isPacked }) => {
+  return files.flatMap(({ name: file, lines, telling, isCutShort, isPacked, isMixed }) => {
+    if (isMixed) return fillTemplate(summary.mixed, { file });
     if (isPacked) return fillTemplate(summary.packed, { file });
     if (isCutShort) return fillTemplate(summary.cutShort, { file, lines });
     return telling === 0 ? fillTemplate(summary.unknownFile, { file, lines }) : [];
@@ -156,20 +157,21 @@ export function describeLogCoverage(report: ClusterLogReport, { texts, names }: 
   if (isDated) sentences.push(hasZones ? summary.utc : summary.asWritten);
   else sentences.push(summary.undated);
   if (!areClocksKnown) sentences.push(summary.unknownClocks);
-  for (const file of files) {
-    if (file.isMixed) sentences.push(fillTemplate(summary.mixed, { file: file.name }));
-  }
   return sentences.join(texts.betweenSentences);
 }
 
 /** Returns up to three findings that belong in the summary in addition to the outages, such as explicit errors. */
 export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
   const [main] = listOutagesBySeverity(report);
-  const isOpen = main === undefined || ['unknown', 'unheard', 'challenged'].includes(main.finding.cause.kind);
+  const isOpen =
+    main === undefined || ['unknown', 'unheard', 'challenged', 'replaced'].includes(main.finding.cause.kind);
+
+  const isRoutine = (finding: LeaderChangeFinding): boolean =>
+    isPlannedOutage({ finding }) || finding.cause.kind === 'handOver';
 
   const isAlarm = (finding: LogFinding): boolean => {
     if (finding.type === 'leaderChange')
-      return main === undefined && !isPlannedOutage({ finding }) && finding.cause.kind !== 'handOver';
+      return main === undefined && (finding.cause.kind === 'stopped' ? finding.after === null : !isRoutine(finding));
     if (['neverSeen', 'cutOff'].includes(finding.type)) return main === undefined && finding.toUs === null;
     // An outage that has not ended names the sealed servers itself.
     if (finding.type === 'sealed') return finding.toUs === null && main?.finding.toUs !== null;
@@ -213,8 +215,11 @@ function describeOutages(report: ClusterLogReport, context: ReportFormatContext)
     return [shutdownFromUs === null ? summary.alwaysLed : summary.noOutage];
   }
 
-  const { finding, fromUs, toUs } = main;
-  const time = { from: context.clock(fromUs), duration: formatOutageDuration(finding, toUs, context.texts) };
+  const { finding } = main;
+  const time = {
+    from: formatOutageStart(finding, report, context),
+    duration: formatOutageDuration([main], context.texts),
+  };
   const cause = describeOutageCause(finding, context);
   const describeDetails = finding.latestUs === null ? describeOutageRecovery : describeElectionObstacles;
   const explanation = [cause, ...describeDetails(finding, context)];
@@ -223,7 +228,6 @@ function describeOutages(report: ClusterLogReport, context: ReportFormatContext)
     return [fillTemplate(summary.leaderlessOnce, time), ...explanation];
   }
 
-  const total = times.reduce((sum, interval) => sum + interval.toUs - interval.fromUs, 0);
   const again = times.filter(({ finding: other }) => describeOutageCause(other, context) === cause).length;
   if (again > 1) explanation.push(fillTemplate(summary.sameCause, { count: again }));
 
@@ -231,15 +235,21 @@ function describeOutages(report: ClusterLogReport, context: ReportFormatContext)
   return [
     fillTemplate(showsEveryGap ? summary.leaderless : summary.leaderlessAtLeast, {
       count: times.length,
-      total: formatDurationBounds(
-        total,
-        times.map(({ finding }) => finding),
-        context.texts,
-      ),
+      total: formatOutageDuration(times, context.texts),
     }),
     fillTemplate(which, time),
     ...explanation,
   ];
+}
+
+/** Formats when an outage began. If that may have been much earlier than the logs prove, the text says so. */
+function formatOutageStart(
+  { fromUs, earliestUs, isStartUnknown }: LeaderChangeFinding,
+  { timeoutUs }: ClusterLogReport,
+  { texts, clock }: ReportFormatContext,
+): string {
+  const isVague = isStartUnknown === true || fromUs - earliestUs > 2 * timeoutUs;
+  return isVague ? fillTemplate(texts.clusterLogs.summary.orEarlier, { time: clock(fromUs) }) : clock(fromUs);
 }
 
 function describeFinalState(

@@ -30,7 +30,7 @@ export interface LogFileInfo {
   readonly isCoarse: boolean;
   /** Whether the timestamps include a time zone. Those without one are read as UTC. */
   readonly hasZone: boolean;
-  /** Whether the file interleaves several servers. Lines whose author is unknown are then dropped. */
+  /** Whether the file interleaves several servers, and has lines that name none. All its lines are then left out. */
   readonly isMixed: boolean;
   /** Whether only the first part could be read, as of a damaged archive. */
   readonly isCutShort: boolean;
@@ -263,6 +263,8 @@ type ContactFact =
       readonly isAtLeast?: true;
       /** Set if a read failed on an open etcd stream. */
       readonly isRead?: true;
+      /** Set if the logging server was paused itself, and reports the loss as it resumes. */
+      readonly isOnResume?: true;
       /** Set if the line repeats the result of a probe from some seconds ago. */
       readonly isLate?: true;
     }

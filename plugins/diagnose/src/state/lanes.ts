@@ -4,7 +4,8 @@ import { type CutChange, getServerPairKey, type LaneChange } from '#timeline/cha
 import type { TimeIntervalUs } from '../model/conclusions/leaderless.ts';
 import { type ClusterLogReport, listLeaderlessPeriods } from '../model/conclusions/report.ts';
 import { IntervalIndex, isProcessExit, type ServerFault } from '../model/conclusions/server-faults.ts';
-import { findItemsAroundTime, groupEventsByServer } from '../model/evidence/events.ts';
+import { findItemsAroundTime, groupEventsByServer, sliceByTime } from '../model/evidence/events.ts';
+import { hasOnlyWarnings } from '../model/evidence/log-gaps.ts';
 import type { LogObservation, ParsedClusterLogs, ServerKey } from '../model/recording.ts';
 
 /**
@@ -110,7 +111,8 @@ const SAME_END_US = 2 * US_PER_SECOND;
 function getLoggedTime({ spans, toUs: endUs }: ClusterLogReport, server: ServerKey, log: readonly StatedFact[]) {
   const span = spans.find((candidate) => candidate.server === server);
   const toUs = Math.max(span?.toUs ?? -Infinity, log.at(-1)?.us ?? -Infinity);
-  return { fromUs: log[0]?.us ?? Infinity, toUs: toUs >= (endUs ?? 0) - SAME_END_US ? Infinity : toUs + 1 };
+  const first = hasOnlyWarnings(log) ? undefined : log.find(tellsRole);
+  return { fromUs: first?.us ?? Infinity, toUs: toUs >= (endUs ?? 0) - SAME_END_US ? Infinity : toUs + 1 };
 }
 
 interface KnownLeadership extends TimeIntervalUs {
@@ -123,16 +125,18 @@ function listKnownLeaderships(report: ClusterLogReport): KnownLeadership[] {
   const changes = findings.filter((finding) => finding.type === 'leaderChange');
   const faultStarts = serverFaults.map(({ fromUs, earliestUs = fromUs }) => ({ us: earliestUs }));
   faultStarts.sort((a, b) => a.us - b.us);
-  return leaderPeriods.map(({ leader, fromUs }, index) => {
+  return leaderPeriods.flatMap(({ leader, fromUs, ledUs, watchedUntilUs }, index) => {
     const nextUs = leaderPeriods[index + 1]?.fromUs ?? Infinity;
+    const endUs = report.toUs ?? fromUs;
     if (nextUs === Infinity && lastLeader !== null && lastLeader !== 'nobody')
-      return { leader, fromUs, toUs: Infinity };
+      return { leader, fromUs: watchedUntilUs >= endUs - SAME_END_US ? fromUs : endUs, toUs: Infinity };
+    if (ledUs < fromUs) return [];
 
     const [, end] = findItemsAroundTime(changes, fromUs);
     const isOwnEnd = end?.before === leader && end.fromUs <= nextUs;
     // A fault may have cost the leader its majority, which only its own log would show.
     const [, fault] = findItemsAroundTime(faultStarts, fromUs);
-    const toUs = isOwnEnd ? Math.min(end.earliestUs, fault?.us ?? Infinity) : fromUs;
+    const toUs = isOwnEnd ? Math.min(end.earliestUs, fault?.us ?? Infinity, watchedUntilUs) : fromUs;
     return { leader, fromUs, toUs: Math.max(fromUs + 1, toUs) };
   });
 }
@@ -150,14 +154,15 @@ function listLaneChanges(
   logged: TimeIntervalUs,
   led: readonly TimeIntervalUs[],
 ): OwnChange[] {
-  const own = report.serverFaults.filter(
-    (fault) => fault.server === server && fault.kind !== 'neverSeen' && (log.length > 0 || fault.kind !== 'cutOff'),
-  );
-  const doubts = listDoubtfulTimes(report, server);
+  const faults = report.serverFaults.filter((fault) => fault.server === server && fault.kind !== 'neverSeen');
+  const own = faults
+    .map((fault) => toCertainFault(fault, log))
+    .filter(({ fromUs, toUs }) => fromUs < (toUs ?? Infinity));
+  const doubts = listDoubtfulTimes(report, server, log);
   const boundaries = [
     ...listFaultBoundaries(own),
     ...doubts.flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
-    ...[logged, ...led].map(({ toUs }) => toUs),
+    ...[logged, ...led].flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
   ];
   const edges = boundaries.filter(Number.isFinite).map((us) => ({ us, fact: null }));
   const inDoubt = new IntervalIndex(doubts);
@@ -191,23 +196,46 @@ function listLaneChanges(
   return changes;
 }
 
-/** A leader's end is rarely dated more exactly than this many election timeouts. */
-const USUAL_DOUBT_TIMEOUTS = 3;
+/** Returns the time of a server's last line about Raft before it exited, or else the start of the fault. */
+function findLastRunUs({ fromUs, toUs }: ServerFault, log: readonly StatedFact[]): number {
+  const lines = sliceByTime(log, fromUs, (toUs ?? Infinity) - 1);
+  return lines.findLast((line) => tellsRole(line) && !line.isInferred)?.us ?? fromUs;
+}
 
-/** Returns the times before a server's exit or loss of leadership in which that may already have happened. */
+/** Narrows a fault to the time that lines prove. A server that was told to stop may run on, or return unnoticed. */
+function toCertainFault(fault: ServerFault, log: readonly StatedFact[]): ServerFault {
+  const { fromUs, exitedUs, lastSignUs, missedUs = lastSignUs, toUs } = fault;
+  return {
+    ...fault,
+    fromUs: exitedUs === undefined ? fromUs : Math.max(exitedUs, findLastRunUs(fault, log) + 1),
+    toUs: missedUs === undefined ? toUs : missedUs + 1,
+  };
+}
+
+/** Returns the times in which a server may already have failed or lost its leadership, or may be back. */
 function listDoubtfulTimes(
   { serverFaults, findings, timeoutUs }: ClusterLogReport,
   server: ServerKey,
+  log: readonly StatedFact[],
 ): TimeIntervalUs[] {
-  const exits = serverFaults.filter((fault) => fault.server === server && isProcessExit(fault));
-  const vagueEnds = findings
+  const exits = serverFaults
+    .filter((fault) => fault.server === server && isProcessExit(fault))
+    .map((exit) => ({
+      fromUs: exit.exitedUs === undefined ? (exit.earliestUs ?? exit.fromUs) : findLastRunUs(exit, log),
+      toUs: exit.toUs ?? Infinity,
+    }));
+  const ends = findings
     .filter((finding) => finding.type === 'leaderChange')
-    .filter(
-      ({ before, fromUs, earliestUs }) => before === server && fromUs - earliestUs > USUAL_DOUBT_TIMEOUTS * timeoutUs,
-    );
+    .filter(({ before }) => before === server)
+    .map(({ earliestUs, fromUs }) => ({ fromUs: earliestUs, toUs: fromUs }));
 
-  return [...exits, ...vagueEnds]
-    .map(({ fromUs, earliestUs = fromUs }) => ({ fromUs: earliestUs + 1, toUs: fromUs }))
+  // After a pause, a server takes a moment to learn what it has missed.
+  const resumes = serverFaults
+    .filter((fault) => fault.server === server && fault.kind === 'frozen')
+    .map(({ toUs }) => ({ fromUs: Number(toUs) - 1, toUs: Number(toUs) + timeoutUs / 2 }));
+
+  return [...exits, ...ends, ...resumes]
+    .map(({ fromUs, toUs }) => ({ fromUs: fromUs + 1, toUs }))
     .filter(({ fromUs, toUs }) => fromUs < toUs);
 }
 
@@ -221,8 +249,10 @@ function listFaultBoundaries(serverFaults: readonly ServerFault[]): number[] {
   return serverFaults.flatMap(({ fromUs, toUs }) => (toUs === null ? [fromUs] : [fromUs, toUs]));
 }
 
+const ROLE_FACTS = ['started', 'sealed', 'role', 'quorumLost', 'newerTerm', 'leaderKnown'];
+
 function tellsRole({ fact, own }: StatedFact): boolean {
-  return own?.role !== undefined || ['started', 'sealed', 'role', 'newerTerm', 'leaderKnown'].includes(fact.type);
+  return own?.role !== undefined || ROLE_FACTS.includes(fact.type);
 }
 
 function applyFact({ term, role }: TermAndRole, { fact, own }: StatedFact, server: ServerKey): TermAndRole {
@@ -230,6 +260,7 @@ function applyFact({ term, role }: TermAndRole, { fact, own }: StatedFact, serve
   switch (fact.type) {
     case 'started':
     case 'sealed':
+    case 'quorumLost':
       return { ...now, role: 'follower' };
     case 'role':
       return { term: fact.term ?? now.term, role: fact.role };
@@ -245,7 +276,7 @@ function applyFact({ term, role }: TermAndRole, { fact, own }: StatedFact, serve
 /** Returns how the set of disconnected server pairs changes over time. */
 function listCutChanges({ servers, serverFaults }: ClusterLogReport, startUs: number): CutChange[] {
   const addresses = new Map(servers.map(({ key }, index) => [key, index + 1]));
-  const cuts = serverFaults.filter(({ kind }) => kind === 'cutOff');
+  const cuts = serverFaults.filter(({ kind, isOneSided }) => kind === 'cutOff' && !isOneSided);
   const times = new IntervalIndex(cuts);
   return [...new Set(listFaultBoundaries(cuts))]
     .sort((a, b) => a - b)
@@ -278,13 +309,15 @@ export function getLaneStatesAt({ laneChanges }: ClusterDiagramData, atUs: numbe
  */
 export function findLeaderAt(report: ClusterLogReport, lanes: ClusterDiagramData, atUs: number): number | null {
   const us = (report.fromUs ?? 0) + atUs;
-  const isLeaderless = listLeaderlessPeriods(report).some(
-    ({ finding, fromUs, toUs }) => fromUs <= us && (us < toUs || us === fromUs || finding.toUs === null),
-  );
+  const isLeaderless = listLeaderlessPeriods(report).some(({ finding, fromUs, toUs }) => {
+    // A leader may learn of its successor late, as after a pause.
+    const untilUs = finding.after === null ? toUs : (finding.latestUs ?? toUs);
+    return fromUs <= us && (us < untilUs || us === fromUs || finding.toUs === null);
+  });
   const [period] = findItemsAroundTime(report.leaderPeriods, us);
   const address = report.servers.findIndex(({ key }) => key === period?.leader) + 1;
   const state = getLaneStatesAt(lanes, atUs).get(address);
-  return !isLeaderless && state?.role === 'leader' && state.state !== 'down' ? address : null;
+  return !isLeaderless && state?.role === 'leader' && state.state === 'up' ? address : null;
 }
 
 /** Returns the server pairs that could not communicate at a time. */

@@ -71,7 +71,7 @@ function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
   const texts = useFeatureTexts(getDiagnoseTexts);
   const { logsWindow: messages, common } = texts;
   const files = now.kind === 'ready' ? now.incident.report.files : [];
-  const unpacked = files.filter(({ isPacked }) => !isPacked);
+  const wereRead = files.filter(({ isPacked, isMixed }) => !isPacked && !isMixed);
   const joinNames = (names: readonly string[]): string => names.join(common.signs.name);
   return (
     <>
@@ -88,11 +88,11 @@ function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
             {now.kind === 'failed' && <p role="alert">{messages.failed(now.message)}</p>}
             {now.kind === 'badDescription' && <p role="alert">{messages.badDescription(now.message)}</p>}
             {now.kind === 'described' && <p role="status">{messages.described}</p>}
-            {now.kind === 'ready' && now.incident.report.fromUs === null && unpacked.length > 0 && (
-              <p role="alert">{messages.nothing(joinNames(unpacked.map(({ name }) => name)))}</p>
+            {now.kind === 'ready' && now.incident.report.fromUs === null && wereRead.length > 0 && (
+              <p role="alert">{messages.nothing(joinNames(wereRead.map(({ name }) => name)))}</p>
             )}
             {listReadWarnings(
-              files.filter(({ isCutShort, isPacked }) => isCutShort || isPacked),
+              files.filter(({ isCutShort, isPacked, isMixed }) => isCutShort || isPacked || isMixed),
               texts,
             ).map((warning) => (
               <p key={warning} role="alert">
@@ -118,7 +118,7 @@ function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
             <TabbedChoice all={LOG_EXPORT_COMMANDS}>{(command) => <CopyableCode text={command} />}</TabbedChoice>
           )}
         </section>
-        {now.kind === 'ready' && unpacked.length > 0 && (
+        {now.kind === 'ready' && wereRead.length > 0 && (
           <LogFormatEditor files={now.files} hasReport={now.incident.report.fromUs !== null} />
         )}
         {now.kind !== 'ready' && <TraceSetupGuide />}

@@ -24,7 +24,7 @@ import {
 } from '#picture/space-time/layout.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
-import { formatOutageDuration } from '../describe/findings.ts';
+import { formatOutageBounds } from '../describe/findings.ts';
 import {
   type ClusterLogReport,
   type LeaderChangeFinding,
@@ -172,9 +172,11 @@ export function LogDiagramSvg({
     timeToX(geometry, toUs) - timeToX(geometry, fromUs) > LABEL_WIDTH;
   const headings = useMemo(
     () =>
-      layOutHeadings(geometry, sortOutagesBySeverity(gaps), ({ finding }) =>
-        formatOutageDuration(finding, report.toUs ?? 0, texts),
-      ),
+      layOutHeadings(geometry, sortOutagesBySeverity(gaps), ({ finding }) => {
+        // A heading has no room for an assumption, and must not give the figure without it.
+        if (finding.assumedTimeoutUs) return '';
+        return formatOutageBounds([{ finding, toUs: finding.toUs ?? report.toUs ?? 0 }], texts);
+      }),
     [geometry, gaps, report, texts],
   );
 

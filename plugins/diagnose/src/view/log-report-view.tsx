@@ -247,7 +247,7 @@ function buildHeader(
 
 function describeOutageLength(outage: LeaderChangeFinding, report: ClusterLogReport, texts: DiagnoseTexts): string {
   const { found } = texts.clusterLogs;
-  const duration = formatOutageDuration(outage, report.toUs ?? 0, texts);
+  const duration = formatOutageDuration([{ finding: outage, toUs: outage.toUs ?? report.toUs ?? 0 }], texts);
   return (
     fillTemplate(outage.toUs === null ? found.noLeaderToTheEnd : found.noLeaderFor, { duration }) +
     texts.betweenSentences

@@ -1,11 +1,12 @@
 import { US_PER_SECOND } from '#base/time.ts';
 import {
   findSilenceOnset,
-  getElectionTimeoutEstimate,
   getMaxFollowerWaitUs,
+  getMaxTimeoutUs,
   isConnectionRefused,
   isDelayedLossReport,
-  showsLeaderOrQuorumTimeout,
+  isReopened,
+  type SilenceOnset,
   showsLossOrTimeout,
   showsPeerContact,
   showsPeerExit,
@@ -54,13 +55,15 @@ export function findProcessDowntimes(serverEvidence: ServerEvidence): ServerFaul
 
   for (const end of ends) {
     const before = stops.at(-1);
-    const { kind, why = null, fromUs, toUs } = end;
+    const { kind, why = null, fromUs, toUs, missedUs, lastSignUs } = end;
     if (before?.toUs && kind === 'failed' && why !== 'killed' && fromUs - before.toUs < SHUTDOWN_GRACE_US) {
       const failedStarts = { count: (before.failedStarts?.count ?? 0) + 1, why };
       stops.splice(-1, 1, {
         ...before,
         toUs,
         failedStarts,
+        ...(missedUs !== undefined && { missedUs }),
+        ...(lastSignUs !== undefined && { lastSignUs }),
         evidence: before.evidence.slice(0, 2).concat(end.evidence),
       });
     } else stops.push(end);
@@ -72,7 +75,7 @@ export function findProcessDowntimes(serverEvidence: ServerEvidence): ServerFaul
 
 /**
  * Handles logs that begin with a process start, as container logs do. Other servers' logs show when the previous
- * process went silent.
+ * process exited.
  */
 function findExitBeforeLog(serverEvidence: ServerEvidence): ServerFault[] {
   const { server, log, mentions, doClocksDiffer } = serverEvidence;
@@ -82,21 +85,13 @@ function findExitBeforeLog(serverEvidence: ServerEvidence): ServerFault[] {
   const before = sliceByTime(mentions, 0, start.us);
   const stateRead = log.find((event) => isEventType(event, 'stateRead') && event.us - start.us < SHUTDOWN_GRACE_US);
   const hasTerm = (stateRead?.own?.term ?? 0) > 1;
-  const silence = findSilenceOnset(before, before.findLast(showsPeerContact)?.us ?? 0, start.us, serverEvidence);
-  if (!hasTerm && !(silence && before.some(showsLife))) return [];
+  const aliveUs = before.findLast(showsPeerContact)?.us ?? -Infinity;
+  const exit = inferExitFromPeers(sliceByTime(before, aliveUs + 1, start.us), aliveUs, serverEvidence);
+  if (exit !== null && (hasTerm || before.some(showsLife)))
+    return [{ ...exit, kind: 'ended', toUs: start.us, evidence: toUniqueLineLocations(...exit.evidence, start) }];
 
-  const { sinceUs: fromUs = start.us, earliestUs = fromUs, event } = silence ?? {};
-  return [
-    {
-      kind: 'ended',
-      server,
-      fromUs,
-      earliestUs,
-      toUs: start.us,
-      peers: [],
-      evidence: toUniqueLineLocations(event, start),
-    },
-  ];
+  const evidence = toUniqueLineLocations(start);
+  return hasTerm ? [{ kind: 'ended', server, fromUs: start.us, toUs: start.us, peers: [], evidence }] : [];
 }
 
 /**
@@ -135,7 +130,11 @@ function findLoggedExit(
     processLines.find((event) => event.us > stop.us && isEventType(event, 'configuration') && how.why !== 'removed') ??
     next;
   const back =
-    start ?? sliceByTime(mentions, stop.us + 1, Infinity).find((event) => isEventType(event, 'contactRestored'));
+    start ??
+    sliceByTime(mentions, stop.us + 1, Infinity).find(
+      (event) =>
+        isEventType(event, 'contactRestored') || (showsPeerContact(event) && event.us > stop.us + SHUTDOWN_GRACE_US),
+    );
   const hasRun = processLines.some(
     (event) =>
       event.us > stop.us + SHUTDOWN_GRACE_US &&
@@ -145,15 +144,17 @@ function findLoggedExit(
 
   // A stop on a whole second probably has a journald timestamp, which lacks the fraction. A peer that saw the
   // connection close within that second gives a more precise time.
-  const closed = sliceByTime(mentions, stop.us, stop.us + US_PER_SECOND).find(
-    (event) => stop.us % US_PER_SECOND === 0 && showsPeerExit(event),
-  );
+  const closed = sliceByTime(mentions, stop.us, stop.us + SHUTDOWN_GRACE_US).find(showsPeerExit);
+  const isCloseExact = closed !== undefined && stop.us % US_PER_SECOND === 0 && closed.us <= stop.us + US_PER_SECOND;
 
+  const mayBeBack = hasRun || back !== start || (!start && !serverEvidence.missing.noGapsNear(stop.us, stop.us));
   const kind = ordered ? 'stopped' : how.why === 'diskFull' ? how.why : 'failed';
   const times = {
-    ...(boundUndatedExit(stop, lines, next, serverEvidence) ?? { fromUs: (closed ?? stop).us }),
+    ...(boundUndatedExit(stop, lines, next, serverEvidence) ?? { fromUs: (isCloseExact ? closed : stop).us }),
+    ...(ordered && { exitedUs: closed?.us ?? stop.us + SHUTDOWN_GRACE_US }),
     toUs: back?.us ?? null,
-    ...(hasRun && { missedUs: stop.us + SHUTDOWN_GRACE_US }),
+    ...(back === undefined && { lastSignUs: Math.max(stop.us, mentions.findLast(showsPeerExit)?.us ?? 0) }),
+    ...(mayBeBack && { missedUs: stop.us }),
   };
   const fault = {
     kind,
@@ -241,7 +242,7 @@ function listMentionsOfProcess(
     endsSealed(processLines) ? [] : serverEvidence.mentions,
     processLines[0]?.us ?? 0,
     next.us + CONNECTION_TIMEOUT_US,
-  ).filter((event) => !showsPeerExit(event) || isConnectionRefused(event) || !isReopened(event, serverEvidence));
+  ).filter((event) => !isReopened(event, serverEvidence.mentions));
 }
 
 /** Infers an exit that was not logged. It lies between the last sign of life and the time when peers lost contact. */
@@ -264,63 +265,34 @@ function inferSilentExit(
   );
   const aliveUs = closed && !isConnectionRefused(closed) ? Math.max(lastUs, closed.us - US_PER_SECOND) : lastUs;
   const silence = findSilenceOnset(mentions, aliveUs, next.us, serverEvidence);
-  const { sinceUs, earliestUs } = silence ?? estimateUnnoticedExit(processLines, lastUs, next.us, serverEvidence);
+  const { sinceUs, earliestUs } = silence ?? { sinceUs: next.us, earliestUs: lastUs };
 
   // A last line unrelated to Raft (`ran`) proves that the process was alive, but only if it precedes the time when
   // peers lost contact. A later one may be an early line of the next process.
   const ranUs = processLines.find((event) => isEventType(event, 'ran') && event.us < sinceUs)?.us ?? earliestUs;
   const fault = createUnexplainedExit(sinceUs, Math.max(earliestUs, ranUs), serverEvidence);
   const isClosed = sliceByTime(mentions, lastUs, next.us - US_PER_SECOND / 10).some(showsPeerExit);
-  const kind = silence || sinceUs === next.us ? fault.kind : 'ended';
-  const exit: ServerFault = {
-    ...fault,
-    kind,
-    toUs: next.us,
-    evidence: toUniqueLineLocations(last, silence?.event, next),
-  };
+  const exit = { ...fault, toUs: next.us, evidence: toUniqueLineLocations(last, silence?.event, next) };
 
   if (processLines.some((event) => isEventType(event, 'booted'))) return { ...exit, why: 'booted' };
   return isClosed ? { ...exit, why: 'closed' } : exit;
 }
 
 /**
- * Bounds the time of an exit that no peer noticed. A running etcd logs an unreachable peer every five seconds, so a
- * missing repeat reveals the exit; otherwise only the next start does. A follower that times out on this leader after
- * that start must have heard from it shortly before.
- */
-function estimateUnnoticedExit(
-  processLines: LogEventList,
-  lastUs: number,
-  nextUs: number,
-  { missing, mentions, timeoutUs }: ServerEvidence,
-) {
-  const probe = processLines.findLast((event) => isDelayedLossReport(event) || isEventType(event, 'contactRestored'));
-  const dueUs =
-    isEventType(probe, 'contactLost') && probe.fact.why !== 'closed' ? probe.us + CONNECTION_TIMEOUT_US : -Infinity;
-  const isDue = dueUs > lastUs && dueUs < nextUs - US_PER_SECOND && missing.noGapsNear(lastUs, nextUs);
-  const late = sliceByTime(mentions, nextUs, nextUs + 3 * timeoutUs).find((event) =>
-    isEventType(event, 'electionTimeout'),
-  );
-  return { sinceUs: isDue ? dueUs : nextUs, earliestUs: Math.max(lastUs, (late?.us ?? 0) - 3 * timeoutUs) };
-}
-
-/**
  * Refines the times of unlogged exits that no peer noticed. A running server would have noticed another one restarting,
- * so all of them had exited by the first restart. A hashicorp/raft follower only notices its leader. If a follower kept
- * running without timing out, its leader was down for at most the follower's timeout.
+ * so all of them had exited by the first restart. A hashicorp/raft follower only notices its leader.
  */
 export function correlateSimultaneousExits(
   faults: readonly ServerFault[],
   leaderPeriods: readonly LoggedLeaderPeriod[],
   evidence: LogEvidence,
 ): ServerFault[] {
-  const { followersLogLeader, missing, doClocksDiffer, spans, timeoutUs } = evidence;
+  const { followersLogLeader, missing, doClocksDiffer } = evidence;
   const isUnnoticed = ({ kind, why, fromUs, toUs }: ServerFault): boolean =>
     (kind === 'ended' || fromUs === toUs) && why !== 'closed' && toUs !== null;
   const ends = new IntervalIndex(
     faults.filter(isUnnoticed).map((fault) => ({ ...fault, fromUs: fault.earliestUs ?? fault.fromUs })),
   );
-  const times = new IntervalIndex(faults);
 
   return faults.map((fault) => {
     const { server, fromUs, earliestUs = fromUs, toUs } = fault;
@@ -330,17 +302,6 @@ export function correlateSimultaneousExits(
     const startUs = Math.min(...all.map((other) => other.toUs ?? Infinity));
     const together = all.filter((other) => other.fromUs < startUs).map((other) => other.server);
     const leader = findItemsAroundTime(leaderPeriods, earliestUs)[0]?.leader ?? '';
-    const lately = sliceByTime(evidence.events, fromUs - 3 * timeoutUs, fromUs).filter(showsLeaderOrQuorumTimeout);
-    const away = [
-      ...together,
-      ...[...lately, ...times.during(fromUs - 3 * timeoutUs, fromUs)].map((interval) => interval.server),
-    ];
-    const isWatched = spans.some(
-      (span) => !away.includes(span.server) && span.fromUs < earliestUs && span.toUs > fromUs,
-    );
-
-    if (leader === server && isWatched && fromUs === toUs)
-      return { ...fault, kind: 'vanished', earliestUs: Math.max(earliestUs, fromUs - 3 * timeoutUs) };
     const peers = together.filter((other) => other !== server);
     return (followersLogLeader || together.includes(leader)) && peers.length > 0
       ? { ...fault, kind: 'ended', fromUs: Math.min(fromUs, startUs - 1), peers }
@@ -350,7 +311,7 @@ export function correlateSimultaneousExits(
 
 /** Infers exits and restarts from peers' logs, for the time after the server's own log ends or if it has no log. */
 function inferExitsAfterLog(lastUs: number, serverEvidence: ServerEvidence): ServerFault[] {
-  const { log, logs, mentions, timeoutUs } = serverEvidence;
+  const { log, mentions } = serverEvidence;
   if ((log.length === 0 && !mentions.some(showsLife)) || endsSealed(log)) return [];
 
   const absences: { readonly aliveUs: number; readonly lines: ClusterLogEvent[] }[] = [{ aliveUs: lastUs, lines: [] }];
@@ -361,50 +322,44 @@ function inferExitsAfterLog(lastUs: number, serverEvidence: ServerEvidence): Ser
 
   return absences.flatMap(({ aliveUs, lines }, index): ServerFault[] => {
     const toUs = absences[index + 1]?.aliveUs ?? null;
-    const end = lines.find(
-      (event) =>
-        showsPeerExit(event) &&
-        !isDelayedLossReport(event) &&
-        (isConnectionRefused(event) || isPermanentClose(event, serverEvidence)),
-    );
-    if (end === undefined) return [];
+    const exit = inferExitFromPeers(lines, aliveUs, serverEvidence);
+    if (exit === null) return [];
 
-    // The server may have lost its network before its process exited.
-    const noticeUs = Math.max(SHUTDOWN_GRACE_US + timeoutUs, getMaxFollowerWaitUs(serverEvidence));
-    // A peer that has only just started cannot tell for how long the server has been gone.
-    const isFromNewProcess = sliceByTime(logs.get(end.server) ?? [], end.us - noticeUs, end.us).some((event) =>
-      isEventType(event, 'started'),
-    );
-    const searchFromUs = isFromNewProcess ? aliveUs : Math.max(aliveUs, end.us - noticeUs);
-    const silence = findSilenceOnset(lines, searchFromUs, end.us + 1, serverEvidence);
-    const { sinceUs: fromUs, earliestUs } = silence ?? { sinceUs: end.us, earliestUs: aliveUs };
-
-    let missedUs = end.us;
-    for (const line of lines)
-      if (isEventType(line, 'contactLost') && line.us - missedUs < ETCD_PROBE_DELAY_US + timeoutUs)
-        missedUs = Math.max(missedUs, line.us);
-
-    const evidence = toUniqueLineLocations(log.at(-1), silence?.event, end);
-    const fault = {
-      ...createUnexplainedExit(fromUs, earliestUs, serverEvidence),
-      toUs,
-      missedUs,
-      why: 'closed',
-      evidence,
-    } as const;
-    if (toUs === null)
-      return [
-        log.length > 0 && !isConnectionRefused(silence ? silence.event : end) ? fault : { ...fault, kind: 'ended' },
-      ];
-    return [
-      {
-        ...fault,
-        kind: 'ended',
-        isEndUnknown: true,
-        missedUs: toUs - missedUs < ETCD_PROBE_DELAY_US ? toUs : missedUs,
-      },
-    ];
+    const evidence = toUniqueLineLocations(log.at(-1), ...exit.evidence);
+    if (toUs !== null) return [{ ...exit, kind: 'ended', toUs, evidence, isEndUnknown: true }];
+    return [{ ...exit, evidence, ...(log.length === 0 && { kind: 'ended' }) }];
   });
+}
+
+/**
+ * Infers an exit from the peers' lines since they last heard from the server, at `aliveUs`. Only a closed or refused
+ * connection shows one: a server that is merely silent may be paused or cut off.
+ */
+function inferExitFromPeers(lines: LogEventList, aliveUs: number, serverEvidence: ServerEvidence): ServerFault | null {
+  const { missing, events, timeoutUs } = serverEvidence;
+  const end = lines.find(
+    (event) =>
+      showsPeerExit(event) &&
+      !isDelayedLossReport(event) &&
+      (isConnectionRefused(event) || isPermanentClose(event, serverEvidence)),
+  );
+  if (end === undefined) return null;
+
+  const sinceUs = Math.max(aliveUs, (events[0]?.us ?? 0) - getMaxFollowerWaitUs(serverEvidence));
+  const silence = findSilenceOnset(lines, sinceUs, end.us + 1, serverEvidence);
+  const isSameFault = silence !== null && end.us - silence.event.us < US_PER_SECOND;
+  const exit = createUnexplainedExit(
+    isSameFault ? silence.sinceUs : end.us,
+    silence?.earliestUs ?? sinceUs,
+    serverEvidence,
+  );
+
+  let missedUs = end.us;
+  for (const line of missing.noGapsNear(end.us, end.us) ? lines.filter(isConnectionRefused) : [])
+    if (line.us - missedUs < ETCD_PROBE_DELAY_US + timeoutUs) missedUs = Math.max(missedUs, line.us);
+
+  const kind = isConnectionRefused(silence?.event ?? end) ? 'ended' : exit.kind;
+  return { ...exit, kind, toUs: null, missedUs, why: 'closed', evidence: toUniqueLineLocations(silence?.event, end) };
 }
 
 /**
@@ -415,18 +370,15 @@ function isPermanentClose(event: ClusterLogEvent, serverEvidence: ServerEvidence
   const { us } = event;
   const { server, logs } = serverEvidence;
   const log = serverEvidence.logs.get(event.server) ?? [];
+  if (!serverEvidence.missing.noGapsNear(us, us)) return false;
+
   const isAtEdge = !hasItemInTimeRange(log, 0, us - US_PER_SECOND)
     ? !sliceByTime(log, us, us + SHUTDOWN_GRACE_US).some(showsLossOrTimeout)
     : !hasItemInTimeRange(log, us + US_PER_SECOND / 4, Infinity) && !logs.has(server);
   const isStopping = sliceByTime(log, us - US_PER_SECOND, us + US_PER_SECOND / 4).some((nearby) =>
     isEventType(nearby, 'stopped'),
   );
-  return !isAtEdge && !isStopping && !isReopened(event, serverEvidence, US_PER_SECOND);
-}
-
-function isReopened({ server, us }: ClusterLogEvent, { mentions }: ServerEvidence, beforeUs = 0): boolean {
-  const near = sliceByTime(mentions, us - beforeUs, us + US_PER_SECOND / 4);
-  return near.some((event) => isEventType(event, 'contactRestored') && event.server === server);
+  return !isAtEdge && !isStopping && !isReopened(event, serverEvidence.mentions, US_PER_SECOND);
 }
 
 /**
@@ -448,7 +400,7 @@ export function findProcessFreezes(
     if (toUs - beforeUs < MIN_FREEZE_US || isEventType(after, 'started', 'stopped', 'ran', 'sealed')) return [];
 
     const woken = sliceByTime(log, toUs, toUs + US_PER_SECOND);
-    const own = findSelfReportedSilence(woken, beforeUs, toUs - 2 * getElectionTimeoutEstimate(server, serverEvidence));
+    const own = findSelfReportedSilence(woken, beforeUs, serverEvidence);
     const heard = sliceByTime(mentions, beforeUs, toUs - US_PER_SECOND).findLast(showsPeerContact);
     const silence = own ?? findSilenceOnset(mentions, heard ? heard.us : beforeUs, toUs, serverEvidence);
     if (silence === null || stops.at(silence.sinceUs).length > 0 || woken.some(showsStart)) return [];
@@ -513,14 +465,23 @@ const showsStart = (event: ClusterLogEvent): boolean =>
   (isEventType(event, 'configuration') && event.fact.voters.length < 2);
 
 /** Finds the pause that a resumed leader reports itself, as a late heartbeat or as its reason for stepping down. */
-function findSelfReportedSilence(woken: LogEventList, fromUs: number, toUs: number) {
+function findSelfReportedSilence(woken: LogEventList, fromUs: number, evidence: ServerEvidence) {
   const silences = woken.map((event) => {
     const lateUs = isEventType(event, 'slow') && event.fact.what === 'heartbeat' ? event.fact.worstUs : 0;
     const isReason = isEventType(event, 'contactLost') && woken.some((other) => isEventType(other, 'quorumLost'));
     const sinceUs = event.us - ((isReason ? event.fact.silentUs : lateUs) ?? 0);
-    return { sinceUs, earliestUs: sinceUs, event };
+    // The pause began within one interval after the last heartbeat, and that is a tenth of the timeout by default.
+    return {
+      sinceUs: sinceUs + (lateUs ? getMaxTimeoutUs(event.server, evidence) / 10 : 0),
+      earliestUs: sinceUs,
+      event,
+    };
   });
-  return silences.find(({ sinceUs }) => sinceUs > fromUs - US_PER_SECOND / 2 && sinceUs < toUs);
+  // A running leader, too, reports a silence as long as its lease, which is at most one election timeout.
+  const isTooLong = ({ sinceUs, event }: SilenceOnset): boolean =>
+    event.us - sinceUs >
+    2 * (isEventType(event, 'slow') ? evidence.timeoutUs : getMaxTimeoutUs(event.server, evidence));
+  return silences.find((silence) => silence.sinceUs > fromUs - US_PER_SECOND / 2 && isTooLong(silence));
 }
 
 /**
@@ -533,15 +494,10 @@ function wouldHaveLogged(
   leaderPeriods: readonly LoggedLeaderPeriod[],
   serverEvidence: ServerEvidence,
 ): boolean {
-  const { server, log, mentions, timeoutUs, missing, voters } = serverEvidence;
+  const { server, log, mentions, missing, voters } = serverEvidence;
   const woken = sliceByTime(log, toUs, toUs + US_PER_SECOND);
-  const isComplete = missing.noGapsNear(fromUs, toUs);
-
-  // If the log has gaps, the server may have been running and holding elections whose lines are missing. Its silence
-  // then counts only if the first thing it does afterwards is to learn of a newer term.
-  const first = woken.find((event) => isEventType(event, 'newerTerm', 'electionTimeout', 'role'));
-  if (!isComplete && !isEventType(first, 'newerTerm')) return false;
-  if (toUs - fromUs <= Math.max(MIN_FREEZE_US, (isComplete ? 2.5 : 5) * timeoutUs)) return false;
+  const timeoutUs = getMaxTimeoutUs(server, serverEvidence);
+  if (!missing.noGapsNear(fromUs, toUs) || toUs - fromUs <= Math.max(MIN_FREEZE_US, 2.5 * timeoutUs)) return false;
 
   const misses = sliceByTime(mentions, fromUs, toUs - US_PER_SECOND / 10).filter(showsLossOrTimeout);
   const missedBy = new Set(misses.map((event) => event.server)).size;
@@ -551,12 +507,13 @@ function wouldHaveLogged(
   const nextUs = next ? next.fromUs : Infinity;
   if (leaderPeriod?.leader !== server)
     return Math.max(leaderPeriod?.toUs ?? Infinity, fromUs) + 3 * timeoutUs < Math.min(toUs, nextUs);
-  const isOverdue = nextUs < toUs - timeoutUs / 2 || (isComplete && missedBy > 1 && toUs - fromUs > SHUTDOWN_GRACE_US);
+  const isOverdue = nextUs < toUs - timeoutUs / 2 || (missedBy > 1 && toUs - fromUs > SHUTDOWN_GRACE_US);
   return isOverdue && woken.some((event) => isEventType(event, 'role'));
 }
 
 /** Reports a voter that has no log, that peers fail to reach, and that no peer ever heard from. */
-export function findNeverSeenFaults({ server, log, mentions, spans, voters }: ServerEvidence): ServerFault[] {
+export function findNeverSeenFaults(serverEvidence: ServerEvidence): ServerFault[] {
+  const { server, log, logs, mentions, spans, missing, voters } = serverEvidence;
   // etcd reports a failed probe some seconds late. Near the start of the reporting server's log, such a report may be
   // older than a successful contact that the log does not cover, so it is ignored.
   const isEarly = ({ server: writer, us }: ClusterLogEvent): boolean =>
@@ -568,14 +525,14 @@ export function findNeverSeenFaults({ server, log, mentions, spans, voters }: Se
   const first = losses[0];
   const last = losses.at(-1);
   if (log.length > 0 || first === undefined || last === undefined || mentions.some(showsLife)) return [];
-  if (!voters(last.us).includes(server)) return [];
+  if (!voters(last.us).includes(server) || !missing.noGapsNear(first.us, last.us)) return [];
 
   // If only one peer cannot reach the server, that peer may have lost its own network.
   const missedBy = new Set(losses.map((loss) => loss.server));
   const peers = missedBy.size === 1 ? [...missedBy] : [];
-  // Date the fault from the start of the reporting server's log, because etcd takes ten seconds to log an unreachable
-  // peer.
-  const fromUs = spans.find((span) => span.server === first.server)?.fromUs ?? first.us;
+  // etcd takes ten seconds to log an unreachable peer, so a server that has just started has never reached it.
+  const [start] = logs.get(first.server) ?? [];
+  const fromUs = isEventType(start, 'started') ? start.us : first.us;
   const evidence = toUniqueLineLocations(...losses.slice(0, 3));
   return [
     {

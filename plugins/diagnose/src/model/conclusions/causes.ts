@@ -1,5 +1,11 @@
 import { US_PER_SECOND } from '#base/time.ts';
-import { findSilenceOnset, getElectionTimeoutEstimate, type SilenceOnset } from '../evidence/contact-signals.ts';
+import {
+  findSilenceOnset,
+  getElectionTimeoutEstimate,
+  getMaxTimeoutUs,
+  getMinTimeoutUs,
+  type SilenceOnset,
+} from '../evidence/contact-signals.ts';
 import {
   type ClusterLogEvent,
   entersRole,
@@ -37,6 +43,8 @@ export interface DiagnosisContext extends LogEvidence {
 export interface LeadershipEnd {
   readonly us: number;
   readonly earliestUs: number;
+  /** True if only one follower missed the leader. Its own network may have failed, so this proves no length. */
+  readonly isLone?: boolean;
   readonly cause: LeadershipEndCause;
   readonly evidence: readonly LogLineLocation[];
 }
@@ -51,6 +59,9 @@ export function findLeadershipEnd(
   context: DiagnosisContext,
 ): LeadershipEnd | null {
   const untilUs = Math.min(leaderPeriod.toUs ?? Infinity, next?.fromUs ?? Infinity);
+  // Two lines may name the same leader of one term, with and without that term.
+  if (next?.leader === leaderPeriod.leader && next.isHearsay && untilUs !== leaderPeriod.toUs) return null;
+
   const explained =
     (untilUs === Infinity ? null : findEndByTransfer(leaderPeriod, next, untilUs, context)) ??
     findEndByDowntime(leaderPeriod, untilUs, context) ??
@@ -103,16 +114,18 @@ function endFromLeaderFault({ kind, peers, fromUs: us, earliestUs = us, evidence
 }
 
 function findEndByRemoval(
-  { leader, fromUs }: LoggedLeaderPeriod,
+  { leader, fromUs, toUs }: LoggedLeaderPeriod,
   untilUs: number,
-  { allMentions }: DiagnosisContext,
+  { events }: DiagnosisContext,
 ): LeadershipEnd | null {
-  const line = sliceByTime(allMentions.get(leader) ?? [], fromUs, untilUs).find(
-    (event) => isEventType(event, 'memberChanged') && event.fact.change === 'removed',
+  const line = sliceByTime(events, fromUs, untilUs).find(
+    ({ fact }) => fact.type === 'memberChanged' && fact.change === 'removed' && fact.peer === leader,
   );
-  return line
-    ? { us: line.us, earliestUs: line.us, cause: { kind: 'removed' }, evidence: toUniqueLineLocations(line) }
-    : null;
+  if (line === undefined) return null;
+
+  const hasSteppedDown = toUs !== null && toUs - line.us < SLOW_US;
+  const cause = { kind: 'removed', ...(hasSteppedDown && { hasSteppedDown }) } as const;
+  return { us: line.us, earliestUs: line.us, cause, evidence: toUniqueLineLocations(line) };
 }
 
 /**
@@ -122,6 +135,9 @@ function findEndByRemoval(
 function findQuorumLoss({ leader, fromUs, toUs }: LoggedLeaderPeriod, context: DiagnosisContext) {
   const { logs, voters } = context;
   const timeoutUs = getElectionTimeoutEstimate(leader, context);
+  // A hashicorp/raft leader steps down when its lease ends, which may be much shorter than the election timeout.
+  const minWaitUs = context.followersLogLeader ? getMinTimeoutUs(leader, context) : 0;
+  const maxWaitUs = 2 * getMaxTimeoutUs(leader, context);
   const log =
     toUs === null
       ? []
@@ -132,7 +148,7 @@ function findQuorumLoss({ leader, fromUs, toUs }: LoggedLeaderPeriod, context: D
   const peers = new Set([...voters(line.us), ...log.flatMap(({ fact }) => ('silentUs' in fact ? fact.peer : []))]);
   const silences = [...peers].flatMap((peer) => {
     const about = log.filter((event) => isEventType(event, 'contactLost') && event.fact.peer === peer);
-    return findSilenceOnset(about, line.us - 2.5 * timeoutUs, line.us, context) ?? [];
+    return findSilenceOnset(about, line.us - 1.25 * maxWaitUs, line.us, context) ?? [];
   });
 
   // Identifies the follower whose loss ended the majority: a hashicorp/raft leader steps down right after logging it.
@@ -144,8 +160,8 @@ function findQuorumLoss({ leader, fromUs, toUs }: LoggedLeaderPeriod, context: D
   const isExact = last !== undefined && last.sinceUs === last.earliestUs;
   const us = isExact
     ? last.sinceUs
-    : Math.min(line.us - timeoutUs, Math.max(line.us - 2 * timeoutUs, last?.sinceUs ?? Infinity));
-  const earliestUs = Math.min(us, Math.max(line.us - 2 * timeoutUs, last?.earliestUs ?? 0));
+    : Math.min(line.us - minWaitUs, Math.max(line.us - maxWaitUs, last?.sinceUs ?? Infinity));
+  const earliestUs = Math.min(us, Math.max(line.us - maxWaitUs, last?.earliestUs ?? 0));
   return { us, earliestUs, evidence: toUniqueLineLocations(isExact ? last.event : null, line) };
 }
 
@@ -214,7 +230,7 @@ function findEndByUnnoticedFreeze(
   const peer = woken.find((event) => isEventType(event, 'newerTerm'))?.fact.peer;
   if (!peer || context.followersLogLeader || context.logs.has(peer)) return null;
   const last = sliceByTime(context.allMentions.get(peer) ?? [], 0, before.us).at(-1);
-  return isEventType(last, 'contactRestored') ? { ...end, cause: { kind: 'unknown' } } : null;
+  return isEventType(last, 'contactRestored') ? { ...end, cause: { kind: 'replaced' } } : null;
 }
 
 function findEndByPartition(
@@ -224,15 +240,10 @@ function findEndByPartition(
 ): LeadershipEnd | null {
   const cut = findLeaderFault('cutOff', leaderPeriod, untilUs, context);
   const loss = findQuorumLoss(leaderPeriod, context);
-  if (loss === null || loss.us > untilUs)
-    return cut === undefined || leaderPeriod.toUs === untilUs || untilUs - cut.fromUs > 5 * context.timeoutUs
-      ? null
-      : { ...endFromLeaderFault(cut), cause: { kind: 'cutOff', peers: cut.peers, isHearsay: true } };
+  if (loss === null || loss.us > untilUs) return null;
   return {
     ...loss,
-    // Use the start of the leader's isolation if that is earlier: followers may notice it before the leader does.
-    us: cut && cut.fromUs >= loss.earliestUs ? Math.min(loss.us, cut.fromUs) : loss.us,
-    cause: { kind: 'cutOff', peers: cut?.peers ?? [] },
+    cause: { kind: 'cutOff', peers: cut?.peers ?? [], hasSteppedDown: true },
     evidence: [...(cut?.evidence ?? []), ...loss.evidence],
   };
 }
@@ -356,9 +367,9 @@ function findEndByHigherTerm(
   untilUs: number,
   context: DiagnosisContext,
 ): LeadershipEnd | null {
-  const { logs, events, missing, timeoutUs, areDistinct } = context;
+  const { logs, events, missing, areDistinct } = context;
   const { leader, fromUs, toUs: us, end } = leaderPeriod;
-  if (us === null || us > untilUs + timeoutUs / 2) return null;
+  if (us === null) return null;
 
   const log = logs.get(leader) ?? [];
   const sign = sliceByTime(log, Math.max(fromUs, us - SLOW_US), us).findLast((event) =>
@@ -370,10 +381,16 @@ function findEndByHigherTerm(
   // Blaming another server's election needs a complete log, because a missing line could have shown a leadership
   // transfer.
   const isComplete = hasItemInTimeRange(log, 0, us - SLOW_US) && missing.noGapsNear(fromUs, us);
-  const plain = { us, earliestUs: us, evidence: toUniqueLineLocations(sign, end) };
-  if (peer && (isComplete || sign?.fact.isAnswer))
-    return { ...plain, ...classifyChallenger(peer, leaderPeriod, us, sign, context) };
-  return { ...plain, cause: sign && isComplete ? { kind: 'challenged', peer: null } : { kind: 'unknown' } };
+  const evidence = toUniqueLineLocations(sign, end);
+  // A leader that hears from its successor had failed before, at any time since it last ran with a majority.
+  const isReplaced = us > untilUs || sign?.fact.isFromLeader === true;
+  if (peer && !isReplaced && (isComplete || sign?.fact.isAnswer))
+    return { us, earliestUs: us, ...classifyChallenger(peer, leaderPeriod, us, sign, context) };
+
+  const [before] = findItemsAroundTime(log, untilUs - SLOW_US);
+  const ranUs = leaderPeriod.isHearsay ? 0 : (before?.us ?? 0);
+  const earliestUs = Math.max(leaderPeriod.ledUs, ranUs - 2 * getMaxTimeoutUs(leader, context));
+  return { us: untilUs, earliestUs, cause: { kind: sign ? 'replaced' : 'unknown' }, evidence };
 }
 
 function classifyChallenger(

@@ -31,25 +31,28 @@ export function findExcerptFindings(
 
 /**
  * Reports what lines state beside the leaders that they only name: a candidate that those leaders' followers keep
- * refusing, and a loss of leadership that no other finding tells.
+ * refusing, silent peers, and a loss of leadership that no other finding tells.
  */
 export function findUntoldStatements(
   { events }: LogEvidence,
   leaderPeriods: readonly LoggedLeaderPeriod[],
   changes: readonly LogFinding[],
   lost: readonly LostElectionStreak[],
+  faults: readonly ServerFault[],
 ): LogFinding[] {
   const isUntoldLoop = (candidacy: Candidacy): boolean =>
     isDisruptiveLoop(candidacy) && !lost.some(({ server }) => server === candidacy.server);
-  const loops = leaderPeriods.every(({ isHearsay }) => isHearsay) ? findCandidacies(events).filter(isUntoldLoop) : [];
+  const untold = leaderPeriods.every(({ isHearsay }) => isHearsay)
+    ? [...findCandidacies(events).filter(isUntoldLoop), ...findSilentPeers(events, faults)]
+    : [];
 
   const last = leaderPeriods.at(-1);
   const loss = events.findLast((event) => isEventType(event, 'hasLed') && event.fact.hasLost === true);
-  if (last === undefined || loss?.server !== last.leader || loss.us < last.fromUs) return loops;
-  if (changes.some(({ type, fromUs }) => type === 'leaderChange' && fromUs >= last.fromUs)) return loops;
+  if (last === undefined || loss?.server !== last.leader || loss.us < last.fromUs) return untold;
+  if (changes.some(({ type, fromUs }) => type === 'leaderChange' && fromUs >= last.fromUs)) return untold;
 
   const { server, us } = loss;
-  return [...loops, { type: 'leadershipLost', server, fromUs: us, toUs: us, evidence: toUniqueLineLocations(loss) }];
+  return [...untold, { type: 'leadershipLost', server, fromUs: us, toUs: us, evidence: toUniqueLineLocations(loss) }];
 }
 
 /** Whether a candidate's term keeps rising while the others refuse it because they have a leader. */

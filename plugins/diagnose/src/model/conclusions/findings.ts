@@ -7,7 +7,7 @@ import type { LogSafetyReport } from '../safety/violations.ts';
 import { isSilentWrite } from './absences.ts';
 import type { LostElectionStreak } from './lost-elections.ts';
 import type { LogFinding, LogFindingDetail } from './report.ts';
-import { isBriefSeal, isProcessExit, type ServerFault } from './server-faults.ts';
+import { FAULT_FLAGS, isBriefSeal, isProcessExit, type ServerFault } from './server-faults.ts';
 
 /** Builds the report's list of findings, sorted by time. */
 export function buildLogFindings(
@@ -102,8 +102,6 @@ function toRestartFinding({ server, fromUs, toUs, evidence }: ServerFault): LogF
   const us = toUs ?? fromUs;
   return { type: 'startedAgain', server, fromUs: us, toUs: us, evidence: evidence.slice(-1) };
 }
-
-const FAULT_FLAGS = ['isOneWay', 'isForCertificate', 'isEndUnknown'] as const;
 
 function toFaultFinding(group: readonly ServerFault[]): LogFinding {
   const servers = group.map(({ server }) => server);

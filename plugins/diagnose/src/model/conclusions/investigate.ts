@@ -26,7 +26,12 @@ import { findLoggedLeaderPeriods, type LoggedLeaderPeriod } from './leader-perio
 import { findLeaderSearches, findProvenLeaderlessIntervals } from './leaderless.ts';
 import { findLostElections } from './lost-elections.ts';
 import { MembershipHistory } from './membership-history.ts';
-import { findPartialPartitions, findServerIsolations, flagUncertainPartitionEnd } from './partitions.ts';
+import {
+  findPartialPartitions,
+  findServerIsolations,
+  flagOneSidedPartition,
+  flagUncertainPartitionEnd,
+} from './partitions.ts';
 import type { ClusterLogReport } from './report.ts';
 import { separateClusters } from './separate-clusters.ts';
 import { IntervalIndex, type ServerFault } from './server-faults.ts';
@@ -71,7 +76,7 @@ export function diagnoseClusterLogs(allLogs: ParsedClusterLogs): ClusterLogRepor
   const likelyFaults = [
     ...serverFaults,
     ...findPartialPartitions(evidence.logs, leaderPeriods, serverFaultIndex, evidence.timeoutUs),
-  ];
+  ].map((fault) => (fault.kind === 'cutOff' ? flagOneSidedPartition(fault, evidence) : fault));
   const times = new IntervalIndex(likelyFaults);
   const flaggedFaults = likelyFaults.map((fault) =>
     fault.kind === 'cutOff' ? flagUncertainPartitionEnd(fault, evidenceFor(fault.server)) : fault,
@@ -94,7 +99,7 @@ export function diagnoseClusterLogs(allLogs: ParsedClusterLogs): ClusterLogRepor
   const lastLeader = findLeaderAtEndOfLogs(changes.at(-1), context);
   const changeFindings = [
     ...(leaderPeriods.length === 0 ? findExcerptFindings(evidence, flaggedFaults, lost) : changes),
-    ...(leaderPeriods.length === 0 ? [] : findUntoldStatements(evidence, leaderPeriods, changes, lost)),
+    ...(leaderPeriods.length === 0 ? [] : findUntoldStatements(evidence, leaderPeriods, changes, lost, flaggedFaults)),
     ...members.changes,
     ...findUnprovenTermFalls(evidence, safety),
   ].sort((a, b) => a.fromUs - b.fromUs);

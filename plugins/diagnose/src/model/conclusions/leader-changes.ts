@@ -2,8 +2,9 @@ import { US_PER_SECOND } from '#base/time.ts';
 import {
   findSilenceOnset,
   getMaxFollowerWaitUs,
+  getMaxTimeoutUs,
   showsLeaderOrQuorumTimeout,
-  showsPeerContact,
+  showsLossOrTimeout,
   showsPeerExit,
   showsPeerUnreachable,
 } from '../evidence/contact-signals.ts';
@@ -19,8 +20,13 @@ import type { ServerLogTimeSpan } from '../evidence/evidence.ts';
 import { toUniqueLineLocations } from '../recording.ts';
 import { SHUTDOWN_GRACE_US } from './absences.ts';
 import { type DiagnosisContext, findLeadershipEnd, type LeadershipEnd } from './causes.ts';
-import { getImpliedLeader, type LoggedLeaderPeriod, TYPICAL_WAIT_TIMEOUTS } from './leader-periods.ts';
-import { type LeaderSearchInterval, mergeTimeIntervals, type TimeIntervalUs } from './leaderless.ts';
+import { getImpliedLeader, type LoggedLeaderPeriod } from './leader-periods.ts';
+import {
+  type LeaderSearchInterval,
+  mayHaveFoundLeader,
+  mergeTimeIntervals,
+  type TimeIntervalUs,
+} from './leaderless.ts';
 import { checkAgainstLeadership } from './outage-check.ts';
 import {
   type ClusterLogReport,
@@ -43,6 +49,8 @@ interface Succession extends TimeIntervalUs {
   readonly leaderPeriod: LoggedLeaderPeriod | undefined;
   readonly next: LoggedLeaderPeriod | undefined;
   readonly end: LeadershipEnd | null;
+  /** False for the rest of the interval after its first outage. */
+  readonly isFirst: boolean;
 }
 
 /**
@@ -58,19 +66,15 @@ export function findLeaderChanges(
     const next = leaderPeriods[position];
     const fromUs = leaderPeriod?.fromUs ?? events[0]?.us ?? 0;
     const toUs = next?.fromUs ?? context.endUs;
-    const succession = {
-      leaderPeriod,
-      next,
-      fromUs,
-      toUs,
-      end: leaderPeriod === undefined ? null : findLeadershipEnd(leaderPeriod, next, context),
-    };
+    const end = leaderPeriod === undefined ? null : findLeadershipEnd(leaderPeriod, next, context);
+    const isOwnEnd = end !== null && isStillLeader({ leaderPeriod, next }, end.us, context);
+    const succession = { leaderPeriod, next, fromUs, toUs, isFirst: true, end: isOwnEnd ? end : null };
 
     const changes = findLeaderlessIntervals(succession, context)
       .map((interval, index, all) =>
         buildLeaderChange(
           interval,
-          { ...succession, fromUs: all[index - 1]?.toUs ?? fromUs },
+          { ...succession, fromUs: all[index - 1]?.toUs ?? fromUs, isFirst: index === 0 },
           index === all.length - 1,
           context,
         ),
@@ -80,6 +84,22 @@ export function findLeaderChanges(
     if (next === undefined || changes.at(-1)?.after) return changes;
     return [...changes, { type: 'firstLeader', ...summarizeElection(next, context), fromUs: toUs, toUs }];
   });
+}
+
+/** Whether no other server can have led between the start of the period and a failure at this time. */
+function isStillLeader(
+  { leaderPeriod, next }: Pick<Succession, 'leaderPeriod' | 'next'>,
+  us: number,
+  context: DiagnosisContext,
+): boolean {
+  if (leaderPeriod === undefined) return false;
+  const { leader, term, watchedUntilUs } = leaderPeriod;
+  const waitUs = getMaxFollowerWaitUs(context);
+  const isNamed = sliceByTime(context.events, us - waitUs, us + waitUs).some(
+    (event) => getImpliedLeader(event) === leader,
+  );
+  const isNextTerm = next?.term === (term ?? Number.NaN) + 1 && isElectionSeen(next, context);
+  return isNamed || us <= watchedUntilUs + context.timeoutUs || isNextTerm;
 }
 
 /**
@@ -132,22 +152,13 @@ function findLeaderlessIntervals(succession: Succession, context: DiagnosisConte
     return long.length === 0 && isSeen && search ? [{ fromUs: startUs, toUs }] : long;
   }
 
-  // Whether the leader lost its majority right after its election, in which case the previous outage effectively
-  // continues.
-  const isAtOnce = (interval: TimeIntervalUs): boolean =>
-    interval.fromUs - fromUs < 3 * MIN_OUTAGE_US &&
-    interval.toUs - fromUs > US_PER_SECOND &&
-    interval.toUs < context.endUs;
   const found = counted.filter(
-    (interval) =>
-      isNoticed(interval) ||
-      isAtOnce(interval) ||
-      interval.toUs >= (end?.us ?? (isSeen ? toUs - 2 * timeoutUs : Infinity)),
+    (interval) => isNoticed(interval) || interval.toUs >= (end?.us ?? (isSeen ? toUs - 2 * timeoutUs : Infinity)),
   );
   if (isSeen) found.push({ fromUs: toUs, toUs });
   if (end !== null) {
     const coversWholeGap = (isSeen || next === undefined) && rulesOutHiddenLeader(succession, end, context);
-    found.push({ fromUs: end.us, toUs: coversWholeGap ? toUs : earliestNextLeaderUs(end, toUs, context) });
+    found.push({ fromUs: end.us, toUs: coversWholeGap ? toUs : end.us });
   }
   for (const search of searches.during(fromUs + timeoutUs / 2, toUs))
     found.push(...findClusterWidePart(search, succession, isSeen, context));
@@ -156,33 +167,11 @@ function findLeaderlessIntervals(succession: Succession, context: DiagnosisConte
   // because the old leader was in office until then.
   let timeouts = 0;
   if (end?.cause.kind !== 'handOver') timeouts = context.missing.noGapsNear(fromUs, toUs) ? 2 : 1.5;
+  const endUs = end && Math.max(fromUs, end.us);
   const all = mergeTimeIntervals(found.map(clipped), timeouts * timeoutUs);
   return all
     .flatMap((interval) => checkAgainstLeadership(interval, leaderPeriod, end, context))
-    .filter((interval) => interval.toUs > interval.fromUs || interval.toUs === toUs || interval.fromUs === end?.us);
-}
-
-/**
- * Returns the earliest time at which a new leader was possible. Followers first wait for an election timeout, unless a
- * candidate contacted them. Servers that exited together must restart first.
- */
-function earliestNextLeaderUs(
-  { us, earliestUs, cause: { kind } }: LeadershipEnd,
-  toUs: number,
-  context: DiagnosisContext,
-): number {
-  const { timeoutUs, missing, serverFaults, voters } = context;
-  if (kind === 'ended') {
-    const ended = serverFaults
-      .during(us, toUs + SHUTDOWN_GRACE_US)
-      .filter((fault) => fault.kind === kind && (fault.earliestUs ?? us) < us);
-    return ended.map((fault) => fault.toUs ?? us).sort((a, b) => b - a)[Math.ceil(voters(us).length / 2) - 1] ?? us;
-  }
-  // If the end is known only vaguely, the followers may have timed out long before it.
-  if (us - earliestUs > getMaxFollowerWaitUs(context)) return us;
-  const isExplained =
-    ['handOver', 'challenged', 'unknown'].includes(kind) || (kind === 'stopped' && !missing.noGapsNear(us, us));
-  return isExplained ? us : Math.max(us, Math.min(us, earliestUs + timeoutUs) + timeoutUs);
+    .filter((interval) => interval.toUs > interval.fromUs || interval.toUs === toUs || interval.fromUs === endUs);
 }
 
 /**
@@ -225,12 +214,6 @@ function rulesOutHiddenLeader(
   );
   if (!next && later.some((event) => isEventType(event, 'leaderKnown'))) return false;
   if (next?.term === (leaderPeriod?.term ?? Number.NaN) + 1) return true;
-
-  // If the next leader was campaigning throughout and won, nobody led in between: such a leader would have replicated
-  // an entry to a majority, which would then have rejected a candidate that lacks it.
-  const hasWon = (search: LeaderSearchInterval): boolean =>
-    entersRole(search.last, 'leader') && search.fromUs < us + 3 * context.timeoutUs;
-  if (context.searches.during(toUs, toUs).some(hasWon) && missing.noGapsNear(us, toUs)) return true;
 
   const endsWithExit = (span: ServerLogTimeSpan): boolean => {
     const exits = serverFaults.at(toUs).filter((fault) => fault.server === span.server && isProcessExit(fault));
@@ -277,8 +260,7 @@ function findClusterWidePart(
     getImpliedLeader(search.first) === leaderPeriod?.leader &&
     search.server !== leaderPeriod.leader &&
     entersRole(search.last, 'follower') &&
-    search.last.fact.term === null &&
-    !mayBeWakeUp(search, lines);
+    search.last.fact.term === null;
   if (isElected ? isLed && end !== null : isLed || !isOver()) return [];
 
   const isNamed = lines.some((event) => end ?? getImpliedLeader(event));
@@ -290,24 +272,15 @@ function findClusterWidePart(
       .some((fault) => fault.server === search.server && fault.kind === 'cutOff');
   if (search.toUs - search.fromUs <= MAX_TIMEOUTS_TO_ELECT * timeoutUs && isFresh) return [search];
 
+  // A connection alone shows nothing about the others, but a server that hears from a leader takes no part in a vote.
   const heard = lines.filter(
-    (event) => showsPeerContact(event) && 'peer' in event.fact && event.fact.peer !== event.server,
+    (event) => isEventType(event, 'voteCounted', 'voteGranted') && event.fact.peer !== event.server,
   );
   // If the election was not logged, a rival candidate shows that other servers had no leader either.
   const rival = lines.find((event) => isEventType(event, 'voteRefused', 'voteGranted'));
   if (!isElected) return rival ? [{ fromUs: rival.us, toUs: search.toUs }] : [];
   const moments = heard.map(({ us }) => ({ fromUs: us, toUs: us }));
   return mergeTimeIntervals(moments, 2 * timeoutUs + US_PER_SECOND).slice(-1);
-}
-
-/** A follower that resumes from a freeze times out, and within this time reads the heartbeats that were waiting. */
-const WAKE_UP_US = 50_000;
-
-/** Whether the search is so short and uncontested that the leader may have been in office throughout. */
-function mayBeWakeUp({ fromUs, toUs }: LeaderSearchInterval, lines: LogEventList): boolean {
-  return (
-    toUs - fromUs < WAKE_UP_US && !lines.some((event) => isEventType(event, 'newerTerm', 'voteGranted', 'voteRefused'))
-  );
 }
 
 function buildLeaderChange(
@@ -322,13 +295,13 @@ function buildLeaderChange(
   const [checked] = succession.leaderPeriod
     ? checkAgainstLeadership({ fromUs: end.us, toUs: beginUs + US_PER_SECOND }, succession.leaderPeriod, end, context)
     : [];
-  const fromUs = Math.max(succession.fromUs, Math.min(beginUs, checked?.fromUs ?? end.us));
+  const fromUs = end.isLone ? interval.toUs : Math.max(succession.fromUs, Math.min(beginUs, checked?.fromUs ?? end.us));
 
   const isOpen = isLast && next === undefined && isLeaderlessAtEnd(fromUs, succession, context);
   const { after, evidence } = isLast && next ? summarizeElection(next, context) : { after: null, evidence: [] };
   const found = context.searches
     .during(interval.toUs, interval.toUs)
-    .filter((search) => search.hasFound && search.fromUs < search.toUs);
+    .filter((search) => isEventType(search.last, 'leaderKnown') && search.fromUs < search.toUs);
   const latestUs = Math.min(next ? next.fromUs : Infinity, ...found.map(({ toUs }) => toUs));
 
   // If the cause is unknown, consider all servers that were down since the last sign of the leader.
@@ -339,7 +312,13 @@ function buildLeaderChange(
     before,
     context,
   );
-  const earliestUs = findEarliestStartUs(Math.min(fromUs, end.earliestUs), succession, context);
+  const ledUs = getLastLedUs(succession);
+  const earliestUs = Math.min(
+    fromUs,
+    beginsLate(succession, fromUs, context) ? ledUs : Math.max(end.earliestUs, ledUs),
+  );
+  const isExact = earliestUs === fromUs && (isOpen || latestUs === interval.toUs);
+  const assumedTimeoutUs = isExact ? null : context.timeoutRangeUs;
 
   return {
     type: 'leaderChange',
@@ -350,42 +329,29 @@ function buildLeaderChange(
     toUs: isOpen ? null : interval.toUs,
     earliestUs,
     latestUs: isOpen || latestUs === Infinity ? null : latestUs,
-    truncationUs: getEndTruncationUs(earliestUs, latestUs, context),
+    truncationUs: getEndTruncationUs(Math.min(latestUs, succession.toUs), context),
+    ...(succession.leaderPeriod === undefined && { isStartUnknown: true }),
+    ...(assumedTimeoutUs !== null && { assumedTimeoutUs }),
     ...obstacles,
     evidence: toUniqueLineLocations(...end.evidence, ...evidence),
   };
 }
 
-/**
- * Returns the fraction of a second that the timestamp of an outage's end may lack. etcd 3.4 logs elections in whole
- * seconds and lost connections in microseconds, which makes outages look too short. If the start is truncated too, the
- * error has no direction.
- */
-function getEndTruncationUs(earliestUs: number, latestUs: number, { recording }: DiagnosisContext): number {
-  const isTruncated = recording.files.some(({ isCoarse }) => isCoarse) && earliestUs % US_PER_SECOND !== 0;
-  return isTruncated && latestUs < Infinity ? US_PER_SECOND - (latestUs % US_PER_SECOND) : 0;
+/** Returns the fraction of a second that the timestamp of an outage's end may lack, as in etcd 3.4. */
+function getEndTruncationUs(latestUs: number, { recording }: DiagnosisContext): number {
+  return recording.files.some(({ isCoarse }) => isCoarse) ? US_PER_SECOND - (latestUs % US_PER_SECOND) : 0;
 }
 
-/** Returns when the last leader may have taken office. If only a follower's timeout names it, that is an estimate. */
-function getEarliestOfficeUs({ leaderPeriod, fromUs }: Succession, context: DiagnosisContext): number {
-  const isEstimated = leaderPeriod?.isHearsay && fromUs === leaderPeriod.fromUs && !context.followersLogLeader;
-  return isEstimated ? fromUs + TYPICAL_WAIT_TIMEOUTS * context.timeoutUs - getMaxFollowerWaitUs(context) : fromUs;
+/** Whether the leader's log begins so shortly before this time that it may lack an earlier failure. */
+function beginsLate({ leaderPeriod }: Succession, us: number, context: DiagnosisContext): boolean {
+  const span = context.spans.find(({ server }) => server === leaderPeriod?.leader);
+  if (span === undefined || span.fromUs <= (leaderPeriod?.fromUs ?? 0)) return false;
+  return span.fromUs <= us && us - span.fromUs < context.timeoutUs;
 }
 
-/**
- * Limits how early an outage may have begun: not before the last leader took office. If that leader is known only from
- * a server that had just restarted, it may have lacked a majority for as long as that server was down.
- */
-function findEarliestStartUs(us: number, succession: Succession, context: DiagnosisContext): number {
-  const { leaderPeriod, fromUs } = succession;
-  if (us > fromUs || !leaderPeriod?.isHearsay || fromUs !== leaderPeriod.fromUs) return Math.max(us, fromUs);
-  const restarts = context.serverFaults
-    .during(fromUs - US_PER_SECOND, fromUs)
-    .filter((fault) => isProcessExit(fault) && (fault.toUs ?? Infinity) <= fromUs);
-  return Math.min(
-    Math.max(us, getEarliestOfficeUs(succession, context)),
-    ...restarts.map((restart) => restart.earliestUs ?? restart.fromUs),
-  );
+/** Returns the time before which the outage cannot have begun, because the last leader was in office. */
+function getLastLedUs({ leaderPeriod, fromUs }: Succession): number {
+  return leaderPeriod?.ledUs ?? fromUs;
 }
 
 /**
@@ -404,17 +370,17 @@ function nameLastLeader(
 
 /** Determines which leader's loss began this leaderless interval, and its cause. */
 function attributeEnd(interval: TimeIntervalUs, succession: Succession, context: DiagnosisContext) {
-  const { leaderPeriod, end, fromUs, toUs } = succession;
+  const { end, isFirst, fromUs, toUs } = succession;
   const heard = inferEndFromFollowers(interval, succession, context);
-  const before = nameLastLeader(succession, context);
-  const isUnheard = ['unheard', 'ended'].includes(heard.cause.kind);
-  const isFirst = fromUs === leaderPeriod?.fromUs;
+  const before = isStillLeader(succession, interval.fromUs, context) ? nameLastLeader(succession, context) : null;
+  const isUnheard = ['unheard', 'ended', 'cutOff'].includes(heard.cause.kind);
   if (end === null || Math.min(end.us, toUs) > interval.toUs || (end.us <= fromUs && !isFirst))
     return { ...heard, before: isUnheard || isFirst ? before : null };
   // If the leader sees a higher term long after its followers lost contact, that term was not the cause.
   const isStopping = end.cause.kind === 'handOver' && end.cause.isOrdered === false;
-  const isLate = isUnheard && !isStopping && !('peers' in end.cause) && end.us > interval.fromUs + 3 * MIN_OUTAGE_US;
-  return { ...(isLate ? heard : end), before };
+  const isLate = !isStopping && !('peers' in end.cause) && end.us > interval.fromUs + 3 * MIN_OUTAGE_US;
+  const isVague = end.cause.kind === 'replaced' || end.cause.kind === 'unknown';
+  return { ...(isUnheard && (isLate || isVague) ? heard : end), before };
 }
 
 function findElectionObstacles(
@@ -469,7 +435,13 @@ function isLeaderlessAtEnd(fromUs: number, succession: Succession, context: Diag
     doClocksDiffer || (toUs - fromUs < timeoutUs && searches.during(toUs, toUs).length > 0)
       ? undefined
       : proven.during(Math.max(fromUs, toUs - 2 * timeoutUs), toUs).at(-1);
-  return last !== undefined && !searches.during(last.toUs, last.toUs).some((search) => search.hasFound);
+  return last !== undefined && !searches.during(last.toUs, last.toUs).some((search) => mayHaveFoundLeader(search.last));
+}
+
+/** Whether the server followed a leader until its search. A search may also begin with a start, or with its log. */
+function followedUntil({ server, first, fromUs }: LeaderSearchInterval, { logs }: DiagnosisContext): boolean {
+  const lines = sliceByTime(logs.get(server) ?? [], fromUs, fromUs + MIN_OUTAGE_US);
+  return getImpliedLeader(first) !== null || lines.some((event) => isEventType(event, 'leaderLost'));
 }
 
 /** Infers the end of a leadership from the followers' logs, when the leader's own log does not show it. */
@@ -478,7 +450,8 @@ function inferEndFromFollowers(
   succession: Succession,
   context: DiagnosisContext,
 ): LeadershipEnd {
-  const { leaderPeriod, fromUs: afterUs } = succession;
+  const { leaderPeriod } = succession;
+  const afterUs = getLastLedUs(succession);
   const { allMentions, timeoutUs, searches, events, serverFaults } = context;
   const mentions = allMentions.get(leaderPeriod?.leader ?? '') ?? [];
   const [search] = searches.during(fromUs, toUs);
@@ -489,7 +462,11 @@ function inferEndFromFollowers(
       (fault) =>
         ((fault.kind === 'ended' || fault.fromUs === fault.toUs) && fault.why !== 'closed' && fault.earliestUs) || [],
     );
-  const earliestUs = Math.max(afterUs, Math.min(search ? search.fromUs : fromUs, ...unnoticed));
+  // A leader that has lost its majority sends heartbeats until it notices.
+  const quorumWaitUs = 2 * getMaxTimeoutUs(leaderPeriod?.leader ?? '', context);
+  const waitUs = getMaxFollowerWaitUs(context) + quorumWaitUs;
+  const heardUs = search && followedUntil(search, context) ? search.fromUs - waitUs : afterUs;
+  const earliestUs = Math.max(afterUs, Math.min(heardUs, fromUs, ...unnoticed));
   const plain = {
     us: fromUs,
     earliestUs,
@@ -500,29 +477,10 @@ function inferEndFromFollowers(
     (event) => getImpliedLeader(event) !== null,
   );
   const silence =
-    missed &&
-    findSilenceOnset(
-      mentions,
-      Math.max(getEarliestOfficeUs(succession, context), fromUs - getMaxFollowerWaitUs(context)),
-      toUs + 1,
-      context,
-    );
+    missed && findSilenceOnset(mentions, Math.max(afterUs, fromUs - 3 * timeoutUs), toUs + 1, context, afterUs);
 
-  const back = serverFaults
-    .during(fromUs - 3 * timeoutUs, toUs)
-    .find(
-      (fault) =>
-        fault.kind === 'cutOff' &&
-        fault.fromUs < fromUs - 3 * timeoutUs &&
-        (fault.toUs ?? Infinity) <= fromUs + timeoutUs,
-    );
-  const isAlone = (candidate: LeaderSearchInterval): boolean =>
-    candidate.fromUs < fromUs - 2 * timeoutUs &&
-    !isEventType(candidate.first, 'started') &&
-    (silence?.event ?? candidate).server === candidate.server;
-  const peer = back?.server ?? (search && isAlone(search) ? search.server : null);
-  if (peer !== null) return { ...plain, cause: { kind: 'challenged', peer } };
-  if (!silence) return { ...plain, cause: { kind: 'unknown' } };
+  const hadSteppedDown = !succession.isFirst && (leaderPeriod?.toUs ?? Infinity) < fromUs;
+  if (!silence || hadSteppedDown) return { ...plain, cause: { kind: 'unknown' } };
 
   const { sinceUs: us, event } = silence;
   const isClosed =
@@ -530,10 +488,25 @@ function inferEndFromFollowers(
     !sliceByTime(mentions, us - SHUTDOWN_GRACE_US, toUs + 2 * SHUTDOWN_GRACE_US).some(
       (nearby) => isEventType(nearby, 'contactLost') && nearby.fact.why === 'unreachable',
     );
+  const cut = serverFaults
+    .during(us, toUs)
+    .filter(({ kind, server, isOneSided }) => kind === 'cutOff' && server === leaderPeriod?.leader && !isOneSided)
+    .find((fault) => fault.fromUs >= silence.earliestUs - timeoutUs);
+
+  let cause: LeadershipEndCause = { kind: 'unheard', peer: event.server };
+  if (isClosed) cause = { kind: 'ended', peers: [] };
+  else if (cut !== undefined) cause = { kind: 'cutOff', peers: cut.peers };
+
+  // One follower's silence may be its own fault, so the outage is proven from when a second one misses the leader.
+  const others = sliceByTime(mentions, silence.earliestUs, toUs + SHUTDOWN_GRACE_US).filter(
+    (line) => showsLossOrTimeout(line) && line.server !== event.server,
+  );
+  const second = isClosed ? silence : findSilenceOnset(others, us, toUs + 1, context);
   return {
-    us,
-    earliestUs: silence.earliestUs,
-    cause: isClosed ? { kind: 'ended', peers: [] } : { kind: 'unheard', peer: event.server },
+    us: second?.sinceUs ?? us,
+    earliestUs: silence.earliestUs - (cause.kind === 'unheard' ? quorumWaitUs : 0),
+    isLone: second === null,
+    cause,
     evidence: toUniqueLineLocations(event),
   };
 }
@@ -613,6 +586,9 @@ export function findLeaderAtEndOfLogs(
   if (laterTerm !== undefined && (logs.get(leader)?.at(-1)?.us ?? 0) <= laterTerm.us) return null;
 
   const lastLines = sliceByTime(events, Math.max(us, endUs - timeoutUs), endUs);
+  // A server that has just resumed from a pause reports lost connections before it learns who leads.
+  if (lastLines.some(({ fact }) => 'isOnResume' in fact || 'isRead' in fact)) return null;
+
   const isChallenged = lastLines.some((event) => showsLeaderOrQuorumTimeout(event) || isEventType(event, 'stopped'));
   if (lastLines.some(showsInOffice) && !isChallenged) return { leader, term };
 
@@ -655,7 +631,7 @@ export function logsCoverAllOutages(
   const isExplained = (finding: LogFinding): boolean =>
     'cause' in finding &&
     finding.toUs === finding.latestUs &&
-    !['unknown', 'unheard', 'challenged'].includes(finding.cause.kind);
+    !['unknown', 'unheard', 'challenged', 'replaced'].includes(finding.cause.kind);
 
   const gone = serverFaults.at(endUs).map(({ server }) => server);
   const completeSpans = spans.filter(

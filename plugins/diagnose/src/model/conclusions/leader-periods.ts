@@ -1,28 +1,37 @@
 import { US_PER_SECOND } from '#base/time.ts';
-import { getMaxFollowerWaitUs, isLeaderOnlyFact, showsLeaderOrQuorumTimeout } from '../evidence/contact-signals.ts';
+import {
+  getMaxFollowerWaitUs,
+  getMinTimeoutUs,
+  isLeaderOnlyFact,
+  showsLeaderOrQuorumTimeout,
+} from '../evidence/contact-signals.ts';
 import {
   type ClusterLogEvent,
   entersRole,
   findItemsAroundTime,
   isEventType,
   type LogEventList,
+  type LogEventsByServer,
   sliceByTime,
 } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';
+import { hasOnlyWarnings } from '../evidence/log-gaps.ts';
 import { type LogLineLocation, type ServerKey, toLineLocation, toUniqueLineLocations } from '../recording.ts';
 
 /** No server starts a new election within this time of the previous one. */
 const MIN_ELECTION_GAP_US = 500_000;
-
-/** A follower that times out is taken to have heard from its leader this many election timeouts before. */
-export const TYPICAL_WAIT_TIMEOUTS = 2.5;
 
 /** The interval in which one server was leader, as reconstructed from log files. */
 export interface LoggedLeaderPeriod {
   readonly leader: ServerKey;
   /** The leader's term, or null if no line reports it. */
   readonly term: number | null;
+  /** The leader was elected by this time. */
   readonly fromUs: number;
+  /** It did not fail before this time, which is earlier than `fromUs` if a line may name it after its failure. */
+  readonly ledUs: number;
+  /** Until this time some log would show a change of leader. Afterwards, another may lead without a line. */
+  readonly watchedUntilUs: number;
   /** When the leader learned that it had lost leadership. Null if its log does not show that. */
   readonly toUs: number | null;
   readonly evidence: readonly LogLineLocation[];
@@ -35,7 +44,7 @@ export interface LoggedLeaderPeriod {
  * Reconstructs the leader periods from election lines or, where those are missing, from any line that names a leader.
  */
 export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeriod[] {
-  const { logs, events, missing } = evidence;
+  const { logs, events, spans, missing } = evidence;
   const roles = new Map(
     [...logs].map(([server, log]) => [
       server,
@@ -43,18 +52,33 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
     ]),
   );
 
+  const timeouts = Map.groupBy(events.filter(showsLeaderOrQuorumTimeout), ({ server }) => server);
+
   const createPeriod = (
     event: ClusterLogEvent,
     leader: ServerKey,
     term: number | null,
     fromUs = event.us,
   ): LoggedLeaderPeriod => {
-    const end = findStepDownLine(roles.get(leader) ?? [], { ...event, us: fromUs }, term);
+    const hasLostItself =
+      event.server === leader && evidence.followersLogLeader && isEventType(event, 'leaderLost', 'hasLed');
+    const stepDown = hasLostItself
+      ? event
+      : (findStepDownLine(roles.get(leader) ?? [], { ...event, us: fromUs }, term) ??
+        logs
+          .get(leader)
+          ?.slice(-1)
+          .find((line) => line.us > event.us && isEventType(line, 'newerTerm')));
+    // A log that begins later may begin after its server has stepped down.
+    const isLogged = spans.some((span) => span.server === leader && span.fromUs <= event.us + US_PER_SECOND);
+    const end = isLogged || isEventType(stepDown, 'quorumLost') ? stepDown : undefined;
     const isHearsay = event.server !== leader || !isEventType(event, 'role', 'leaderKnown');
     return {
       leader,
       term,
       fromUs,
+      ledUs: fromUs,
+      watchedUntilUs: findWatchEndUs(leader, event.us, timeouts, evidence),
       toUs: end?.us ?? null,
       evidence: toUniqueLineLocations(event),
       end: end ? toLineLocation(end) : null,
@@ -115,14 +139,36 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
       !revealsUnknownLeader(event, findItemsAroundTime(own, event.us - MIN_ELECTION_GAP_US)[0], sorted, evidence)
     )
       continue;
-    const fromUs = estimateLeadershipStart(event, own, findItemsAroundTime(sorted, event.us - 1)[0], evidence);
-    sorted.splice(
-      sorted.findLastIndex((period) => period.fromUs < fromUs) + 1,
-      0,
-      createPeriod(event, leader, null, fromUs),
-    );
+    const [last] = findItemsAroundTime(sorted, event.us - 1);
+    const lately = sliceByTime(logs.get(leader) ?? [], event.us - getMaxFollowerWaitUs(evidence), event.us);
+    const stop = lately.findLast((own) => isEventType(own, 'stopped', 'started'));
+    const stopUs = isEventType(stop, 'stopped') ? stop.us - 1 : Infinity;
+    const electedUs = Math.min(stopUs, event.us - getMinTimeInOfficeUs(event, evidence));
+    const fromUs = Math.max((last?.fromUs ?? -Infinity) + 1, electedUs);
+    const ledUs = isEventType(event, 'leaderKnown') ? fromUs : fromUs - getMaxFollowerWaitUs(evidence);
+    sorted.splice(sorted.findLastIndex((period) => period.fromUs < fromUs) + 1, 0, {
+      ...createPeriod(event, leader, null, fromUs),
+      ledUs: Math.max(ledUs, last?.ledUs ?? ledUs),
+    });
   }
   return sorted;
+}
+
+/** Returns when the last log ends that shows this leader: its own or, in etcd, that of a follower, until it loses it. */
+function findWatchEndUs(leader: ServerKey, us: number, timeouts: LogEventsByServer, evidence: LogEvidence): number {
+  const { spans, logs, followersLogLeader, lastResumeUs } = evidence;
+  const endsUs = spans.flatMap(({ server, fromUs, toUs }) => {
+    const log = logs.get(server) ?? [];
+    if (server === leader) return fromUs <= us && !hasOnlyWarnings(log) ? toUs : [];
+
+    const lines = followersLogLeader ? sliceByTime(log, us - US_PER_SECOND, us + US_PER_SECOND) : [];
+    if (!lines.some((event) => isEventType(event, 'leaderKnown') && event.fact.peer === leader)) return [];
+    // A paused follower notices nothing, and its log does not show when the pause began.
+    if ((lastResumeUs.get(server) ?? -Infinity) > us) return [];
+    const [, timeout] = findItemsAroundTime(timeouts.get(server) ?? [], us);
+    return timeout?.us ?? toUs;
+  });
+  return Math.max(us, ...endsUs);
 }
 
 /**
@@ -149,7 +195,7 @@ function alignStartsByTerm(periods: readonly LoggedLeaderPeriod[]): LoggedLeader
     .map((period) => {
       if (period.term === null || period.fromUs - nextUs > US_PER_SECOND) return period;
       nextUs = Math.min(period.fromUs, nextUs);
-      return { ...period, fromUs: nextUs };
+      return { ...period, fromUs: nextUs, ledUs: nextUs };
     });
 }
 
@@ -189,8 +235,12 @@ function revealsUnknownLeader(
 
   // A server's own leader-only line is no sign of another period as leader: such lines may trail the one in which it
   // steps down. If the log has no role line, that holds only shortly after another leader was seen.
+  const hasRunSince = (fromUs: number): boolean =>
+    sliceByTime(evidence.logs.get(server) ?? [], fromUs, us).some((line) => isEventType(line, 'electionTimeout'));
   const mayTrail =
-    last && (!evidence.areDistinct(last.leader, leader) || us - last.fromUs < getMaxFollowerWaitUs(evidence));
+    last &&
+    (!evidence.areDistinct(last.leader, leader) ||
+      (us - last.fromUs < getMaxFollowerWaitUs(evidence) && !hasRunSince(last.fromUs)));
   if (server === leader && (since ? !entersRole(since, 'candidate') : mayTrail)) return false;
   // Just after a leader change, lines still name the previous leader, both on servers that know the new one and on
   // those that do not.
@@ -200,6 +250,11 @@ function revealsUnknownLeader(
     us - last.fromUs < (isEventType(event, 'electionTimeout') ? evidence.timeoutUs : MIN_ELECTION_GAP_US)
   )
     return false;
+
+  // What a server says last outranks what it said before.
+  const [named] = last?.evidence ?? [];
+  if (last?.isHearsay && named?.file === event.file && !evidence.followersLogLeader)
+    return evidence.areDistinct(last.leader, leader);
 
   const sinceUs = since ? since.us - US_PER_SECOND : -Infinity;
   const possible = [
@@ -220,38 +275,9 @@ function backdateBeforeFirstLeader(line: ClusterLogEvent, first: LoggedLeaderPer
   return isEarlier ? { ...line, us: Math.min(line.us, first.fromUs - 1) } : line;
 }
 
-/**
- * Estimates when an inferred leader took office. A candidate becomes a follower on finding a leader, but a
- * hashicorp/raft follower switches leaders without logging it.
- */
-function estimateLeadershipStart(
-  event: ClusterLogEvent,
-  roles: LogEventList,
-  last: LoggedLeaderPeriod | undefined,
-  evidence: LogEvidence,
-): number {
-  const { missing, timeoutUs, followersLogLeader, logs } = evidence;
-  const [since] = findItemsAroundTime(roles, event.us - MIN_ELECTION_GAP_US);
-  const sinceUs = since ? since.us : -Infinity;
-  const lastUs = last ? last.fromUs : -Infinity;
-  const [before] = findItemsAroundTime(roles, sinceUs - 1);
-  const hasFound =
-    (entersRole(before, 'candidate') || entersRole(before, 'pre-candidate')) && entersRole(since, 'follower');
-
-  if (isEventType(event, 'leaderKnown')) return event.us;
-  if (hasFound && lastUs < sinceUs && missing.noGapsNear(sinceUs, event.us)) return sinceUs;
-  const latestStartUs = event.us - estimateTimeInOfficeUs(event, last === undefined, timeoutUs);
-  // etcd followers log every leader change. If this complete log names no earlier leader, this one has led since the
-  // log began.
-  const lines = followersLogLeader && !last && missing.noGapsNear(0, event.us) ? logs.get(event.server) : undefined;
-  return Math.max(lastUs + 1, sinceUs, Math.min(latestStartUs, lines?.[0]?.us ?? latestStartUs));
-}
-
-/** Estimates for how long the leader that a line implies had been in office when the line was written. */
-function estimateTimeInOfficeUs(event: ClusterLogEvent, isFirstLeader: boolean, timeoutUs: number): number {
-  if (showsLeaderOrQuorumTimeout(event)) return TYPICAL_WAIT_TIMEOUTS * timeoutUs;
-  // A leader that reports a late heartbeat or a silent follower was in office for at least the time that it gives.
-  const lateUs = isEventType(event, 'slow') ? Number(event.fact.worstUs) : 0;
-  const silentUs = isEventType(event, 'contactLost') ? (event.fact.silentUs ?? 0) : 0;
-  return lateUs + (isFirstLeader ? timeoutUs : silentUs);
+/** Returns for how long the leader that a line implies had at least been elected when the line was written. */
+function getMinTimeInOfficeUs(event: ClusterLogEvent, evidence: LogEvidence): number {
+  if (showsLeaderOrQuorumTimeout(event)) return getMinTimeoutUs(event.server, evidence);
+  if (isEventType(event, 'slow')) return event.fact.worstUs ?? 0;
+  return isEventType(event, 'contactLost') ? (event.fact.silentUs ?? 0) : 0;
 }

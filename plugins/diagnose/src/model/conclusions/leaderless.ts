@@ -1,5 +1,5 @@
 import { US_PER_SECOND } from '#base/time.ts';
-import { type ClusterLogEvent, entersRole, isEventType, type LogEventList, sliceByTime } from '../evidence/events.ts';
+import { type ClusterLogEvent, entersRole, isEventType, sliceByTime } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';
 import type { ServerKey } from '../recording.ts';
 import { getImpliedLeader, type LoggedLeaderPeriod } from './leader-periods.ts';
@@ -15,8 +15,6 @@ export interface LeaderSearchInterval extends TimeIntervalUs {
   readonly server: ServerKey;
   readonly first: ClusterLogEvent;
   last: ClusterLogEvent;
-  /** True if the interval ends because the server found a leader, rather than because its lines end. */
-  hasFound: boolean;
 }
 
 /**
@@ -50,7 +48,7 @@ export function findLeaderSearches(
   const searches: LeaderSearchInterval[] = [];
   for (const [server, log] of logs) {
     let open: LeaderSearchInterval | null = null;
-    for (const [index, event] of log.entries()) {
+    for (const event of log) {
       const isFound = isEventType(event, 'leaderKnown') || entersRole(event, 'leader');
       if (
         !isFound &&
@@ -69,17 +67,9 @@ export function findLeaderSearches(
       )
         open = null;
 
-      if (open !== null)
-        Object.assign(open, { toUs: event.us, last: event, hasFound: hasFoundLeader(open.first, log, index) });
+      if (open !== null) Object.assign(open, { toUs: event.us, last: event });
       else if (!isFound) {
-        open = {
-          server,
-          fromUs: event.us,
-          toUs: event.us,
-          first: event,
-          last: event,
-          hasFound: hasFoundLeader(event, log, index),
-        };
+        open = { server, fromUs: event.us, toUs: event.us, first: event, last: event };
         searches.push(open);
       }
       if (isFound) open = null;
@@ -89,20 +79,9 @@ export function findLeaderSearches(
   return searches.sort((a, b) => a.fromUs - b.fromUs);
 }
 
-/**
- * Whether this line shows that the server found a leader. A hashicorp/raft follower does not log that; it just stops
- * searching.
- */
-function hasFoundLeader(first: ClusterLogEvent, log: LogEventList, index: number): boolean {
-  const before = log[index - 1];
-  const last = log[index];
-  if (!entersRole(last, 'follower') || last.fact.term !== null) return isEventType(last, 'leaderKnown');
-  // Becoming a follower does not always mean that a leader was found: every server starts as one, and a candidate also
-  // becomes one when it merely learns of a higher term.
-  const isBehind = isEventType(before, 'newerTerm') ? before.fact.isAnswer : entersRole(before, 'candidate');
-  const isRefusal = isEventType(before, 'voteRefused') && before.fact.reason === 'olderLog';
-  const isAtOnce = (isBehind || isRefusal) && last.us - (before?.us ?? 0) < US_PER_SECOND / 50;
-  return !isAtOnce && !(isEventType(first, 'started') && last.us - first.us < US_PER_SECOND / 2);
+/** Whether a search may end with a leader. A hashicorp/raft follower does not log that; it just stops searching. */
+export function mayHaveFoundLeader(last: ClusterLogEvent): boolean {
+  return isEventType(last, 'leaderKnown') || (entersRole(last, 'follower') && last.fact.term === null);
 }
 
 /** Whether the server had no leader between two of its log lines. */

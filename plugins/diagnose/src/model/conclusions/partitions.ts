@@ -12,6 +12,7 @@ import {
 import {
   type ClusterLogEvent,
   findItemsAroundTime,
+  hasItemInTimeRange,
   isEventType,
   type LogEventList,
   type LogEventsByServer,
@@ -218,6 +219,20 @@ function estimateIsolationStart(
   return { fromUs, evidence };
 }
 
+/** Marks a partition as one-sided, unless the server and one of its lost peers both logged something during it. */
+export function flagOneSidedPartition(fault: ServerFault, { logs, missing, timeoutUs }: LogEvidence): ServerFault {
+  const { server, peers, fromUs, toUs } = fault;
+  // The first lines may precede a pause, and the last ones follow it.
+  const [sinceUs, untilUs] = [fromUs + timeoutUs / 2, (toUs ?? Infinity) - timeoutUs / 2];
+  const hasRun = (writer: ServerKey, us: number): boolean => hasItemInTimeRange(logs.get(writer) ?? [], sinceUs, us);
+  const isTwoSided =
+    hasRun(server, Math.min(untilUs, fromUs + 3 * timeoutUs)) &&
+    peers.some((peer) => hasRun(peer, Math.min(untilUs, fromUs + REPORT_DELAY_US))) &&
+    missing.noGapsNear(fromUs, fromUs);
+  const isHearsay = !hasItemInTimeRange(logs.get(server) ?? [], fromUs, untilUs);
+  return isTwoSided ? fault : { ...fault, isOneSided: true, ...(isHearsay && { isHearsay }) };
+}
+
 /**
  * An isolated server keeps starting elections and being reported as lost, so it appears in the logs more often than
  * this.
@@ -321,7 +336,7 @@ export function findPartialPartitions(
 
         const cut = findPartitionAround(
           missed,
-          between,
+          sliceByTime(between, 0, nextUs),
           Math.max(last?.us ?? 0, untilUs, leaderPeriod.fromUs),
           back,
           timeoutUs,

@@ -1,4 +1,5 @@
 import { weakMemoize } from '#base/memoize.ts';
+import { US_PER_SECOND } from '#base/time.ts';
 import type { ServerLogTimeSpan } from '../evidence/evidence.ts';
 import type {
   ElectionLineCounts,
@@ -15,7 +16,7 @@ import type { LogSafetyReport } from '../safety/violations.ts';
 import type { LoggedLeaderPeriod } from './leader-periods.ts';
 import type { TimeIntervalUs } from './leaderless.ts';
 import type { LostElectionStreak } from './lost-elections.ts';
-import type { ServerFault, ServerFaultKind } from './server-faults.ts';
+import type { FAULT_FLAGS, ServerFault, ServerFaultKind } from './server-faults.ts';
 
 /** The diagnosis of a cluster's logs. Every finding references the log lines that support it. */
 export interface ClusterLogReport {
@@ -46,7 +47,7 @@ export interface ClusterLogReport {
   readonly leaderPeriods: readonly LoggedLeaderPeriod[];
   readonly serverFaults: readonly ServerFault[];
   readonly configurations: readonly { readonly us: number; readonly now: LoggedMembership }[];
-  /** The estimated election timeout. */
+  /** The election timeout, which is an estimate unless a line states it. */
   readonly timeoutUs: number;
   /** How far each server's clock is ahead of the others. All times in the report are corrected for this. */
   readonly clocksAheadUs: ReadonlyMap<ServerKey, number>;
@@ -105,6 +106,10 @@ export type LogFindingDetail =
       readonly latestUs: number | null;
       /** How much later than `latestUs` the outage may have ended because timestamps are truncated to seconds. */
       readonly truncationUs: number;
+      /** Set if the outage may have begun before the logs do. */
+      readonly isStartUnknown?: true;
+      /** The range of the election timeout on which the bounds rest, if no line states that timeout. */
+      readonly assumedTimeoutUs?: readonly [minUs: number, maxUs: number];
       /** The servers that were unavailable, whether too few were left to elect a leader, and the failed elections. */
       readonly absent: readonly ServerFault[];
       readonly lacksMajority: boolean;
@@ -122,7 +127,7 @@ export type LogFindingDetail =
       readonly type: ServerFaultKind;
       readonly servers: readonly ServerKey[];
       readonly peers: readonly ServerKey[];
-    } & Pick<ServerFault, 'isOneWay' | 'isEndUnknown' | 'isForCertificate' | 'why' | 'exitCode' | 'failedStarts'>)
+    } & Pick<ServerFault, (typeof FAULT_FLAGS)[number] | 'why' | 'exitCode' | 'failedStarts'>)
   | { readonly type: 'complaint'; readonly what: LoggedErrorKind; readonly servers: readonly ServerKey[] }
   /**
    * A restart whose preceding exit is not reported with it, for example because a leader change already explains it.
@@ -167,12 +172,13 @@ export interface ElectionWinner {
 
 /** Why a leader lost its leadership. */
 export type LeadershipEndCause =
-  /** The leader itself had a fault. `isHearsay` is set if only other servers' logs show it. */
+  /** The leader itself had a fault. `hasSteppedDown` is set if its own log says so. */
   | {
       readonly kind: Exclude<ServerFaultKind, 'neverSeen'>;
       readonly peers: readonly ServerKey[];
-      readonly isHearsay?: true;
+      readonly hasSteppedDown?: true;
     }
+  | { readonly kind: 'removed'; readonly hasSteppedDown?: true }
   /** The leader was so slow that its heartbeats arrived too late. With `isSilent`, it may have been paused. */
   | { readonly kind: 'slow'; readonly what: Exclude<SlownessFact['what'], 'apply'>; readonly isSilent?: true }
   /** Too many other servers were unavailable. `ended` lists those whose processes had exited. */
@@ -187,12 +193,13 @@ export type LeadershipEndCause =
   /** An isolated server rejoined with a higher term, which it had reached through failed elections. */
   | { readonly kind: 'returned'; readonly peer: ServerKey }
   /** Another server started an election while the leader was running. */
-  | { readonly kind: 'challenged'; readonly peer: ServerKey | null }
+  | { readonly kind: 'challenged'; readonly peer: ServerKey }
   /** The peer's election timeout is much shorter than the leader's. */
   | { readonly kind: 'timeouts'; readonly peer: ServerKey }
   /** The peer stopped hearing from the leader, and the leader's log does not show why. */
   | { readonly kind: 'unheard'; readonly peer: ServerKey }
-  | { readonly kind: 'removed' | 'unknown' };
+  /** `replaced`: the leader stepped down for a later term, and the logs do not show why that began. */
+  | { readonly kind: 'replaced' | 'unknown' };
 
 /** Shorter leaderless periods are part of any election and do not count as outages. */
 export const MIN_OUTAGE_US = 100_000;
@@ -241,7 +248,7 @@ const INFERRED_KINDS: readonly string[] = ['vanished', 'ended', 'frozen', 'never
 export function isInferredFinding(finding: LogFinding): boolean {
   if (finding.type === 'firstLeader') return !finding.after.isElected;
   if (finding.type !== 'leaderChange') return INFERRED_KINDS.includes(finding.type);
-  return INFERRED_KINDS.includes(finding.cause.kind) || 'isHearsay' in finding.cause;
+  return INFERRED_KINDS.includes(finding.cause.kind);
 }
 
 export function isPlannedOutage({ finding }: Pick<LeaderlessPeriod, 'finding'>): boolean {
@@ -251,9 +258,15 @@ export function isPlannedOutage({ finding }: Pick<LeaderlessPeriod, 'finding'>):
   );
 }
 
-/** Returns the upper bound of an outage's length, or Infinity if the logs do not show its end. */
-export function getMaxOutageUs({ earliestUs, latestUs, truncationUs }: LeaderChangeFinding): number {
-  return (latestUs ?? Infinity) + truncationUs - earliestUs;
+/** Returns the lower bound of an outage's length. A start in whole seconds may have been up to a second later. */
+export function getMinOutageUs({ fromUs, truncationUs }: LeaderChangeFinding, toUs: number): number {
+  const isTruncated = truncationUs > 0 && fromUs % US_PER_SECOND === 0;
+  return Math.max(0, toUs - fromUs - (isTruncated ? US_PER_SECOND : 0));
+}
+
+/** Returns the upper bound of an outage's length, or Infinity if the logs do not show its start or its end. */
+export function getMaxOutageUs({ earliestUs, latestUs, truncationUs, isStartUnknown }: LeaderChangeFinding): number {
+  return latestUs === null || isStartUnknown ? Infinity : latestUs + truncationUs - earliestUs;
 }
 
 /**
@@ -264,9 +277,10 @@ export function isReportableOutage(change: LeaderChangeFinding, toUs: number): b
   const { fromUs, earliestUs, latestUs, cause } = change;
   // Its followers had to wait for their election timeout, even if a truncated time puts the election right after it.
   if ('isSilent' in cause) return getMaxOutageUs(change) >= MIN_OUTAGE_US;
-  const hasFailed = ('peers' in cause || cause.kind === 'unknown') && cause.kind !== 'stopped';
+  const isReplaced = cause.kind === 'replaced' || (cause.kind === 'unheard' && change.after !== null);
+  const hasFailed = isReplaced || ('peers' in cause && cause.kind !== 'stopped');
   return (
     (hasFailed ? (latestUs ?? toUs) - earliestUs : toUs - fromUs) >=
-    (['handOver', 'stopped', 'unknown'].includes(cause.kind) ? 3 : 1) * MIN_OUTAGE_US
+    (['handOver', 'stopped', 'replaced', 'unknown'].includes(cause.kind) ? 3 : 1) * MIN_OUTAGE_US
   );
 }

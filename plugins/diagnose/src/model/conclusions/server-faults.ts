@@ -13,6 +13,10 @@ export interface ServerFault {
    * after.
    */
   readonly missedUs?: number;
+  /** For an exit with which its log ends: the last sign of it. The server may have returned since, in another log. */
+  readonly lastSignUs?: number;
+  /** For a process that was told to stop, and may run on for seconds: by when it had exited. */
+  readonly exitedUs?: number;
   /**
    * How the process exited. `booted`: its machine rebooted. `closed`: its machine stayed up and closed or refused
    * connections.
@@ -27,12 +31,19 @@ export interface ServerFault {
   readonly peers: readonly ServerKey[];
   /** Set if the logs do not show how long the fault lasted. */
   readonly isEndUnknown?: true;
+  /** Set if only one side of a lost connection was logging, so that the other may have been paused or down. */
+  readonly isOneSided?: true;
+  /** Set if the server itself logged nothing, so that only its peers' lines show the loss. */
+  readonly isHearsay?: true;
   /** Set if messages still arrived in one direction. */
   readonly isOneWay?: true;
   /** Set if connections failed because a certificate was rejected. */
   readonly isForCertificate?: true;
   readonly evidence: readonly LogLineLocation[];
 }
+
+/** The flags that a finding takes from its faults. */
+export const FAULT_FLAGS = ['isOneWay', 'isForCertificate', 'isEndUnknown', 'isHearsay'] as const;
 
 /**
  * The kinds of server fault:

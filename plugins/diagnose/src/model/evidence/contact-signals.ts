@@ -46,6 +46,16 @@ export function getElectionTimeoutEstimate(
   return 3 * ownUs < timeoutUs || ownUs > 3 * timeoutUs ? ownUs : timeoutUs;
 }
 
+/** Returns the shortest election timeout that the server may have. */
+export function getMinTimeoutUs(server: ServerKey, timeouts: ElectionTimeoutEstimates): number {
+  return Math.min(timeouts.timeoutRangeUs?.[0] ?? Infinity, getElectionTimeoutEstimate(server, timeouts));
+}
+
+/** Returns the longest election timeout that the server may have. */
+export function getMaxTimeoutUs(server: ServerKey, timeouts: ElectionTimeoutEstimates): number {
+  return timeouts.timeoutRangeUs?.[1] ?? getElectionTimeoutEstimate(server, timeouts);
+}
+
 /** Returns the longest time for which a follower may have missed its leader when it starts an election. */
 export function getMaxFollowerWaitUs({ timeoutUs, timeoutRangeUs }: ElectionTimeoutEstimates): number {
   return 3 * (timeoutRangeUs?.[1] ?? timeoutUs);
@@ -53,21 +63,18 @@ export function getMaxFollowerWaitUs({ timeoutUs, timeoutRangeUs }: ElectionTime
 
 /**
  * Finds when a server stopped responding within a time range, according to its peers' logs. Null if no peer noticed.
+ * It is known to have responded at `aliveUs`.
  */
 export function findSilenceOnset(
   mentions: LogEventList,
   fromUs: number,
   toUs: number,
   timeouts: ElectionTimeoutEstimates,
+  aliveUs = fromUs,
 ): SilenceOnset | null {
   const { timeoutUs } = timeouts;
   const lines = sliceByTime(mentions, fromUs, toUs + CONNECTION_TIMEOUT_US);
   const found: SilenceOnset[] = [];
-  const missed = lines.find(showsLeaderOrQuorumTimeout);
-  // A connection closed near `fromUs` need not mean silence, because servers also close connections just after
-  // connecting. If a follower times out only much later, it has heard from this server since, so such early lines are
-  // skipped.
-  const isHeardLater = (missed ? missed.us : 0) > fromUs + 4 * timeoutUs;
 
   for (const event of lines) {
     if (event.us > (found[0]?.sinceUs ?? Infinity) + 2 * CONNECTION_TIMEOUT_US + 3 * timeoutUs) break;
@@ -77,8 +84,8 @@ export function findSilenceOnset(
     // earlier silence. Estimate that start, so that such lines can be skipped.
     const triedUs =
       maxUs === Infinity && showsPeerUnreachable(event) ? sinceUs - 2 * CONNECTION_TIMEOUT_US - timeoutUs : sinceUs;
-    if (triedUs < fromUs - timeoutUs || sinceUs >= toUs || (isHeardLater && sinceUs < fromUs + 3 * SPREAD_US)) continue;
-    found.push({ sinceUs: Math.max(fromUs, sinceUs), earliestUs: Math.max(fromUs, event.us - maxUs), event });
+    if (triedUs < fromUs - timeoutUs || sinceUs >= toUs || isReopened(event, mentions)) continue;
+    found.push({ sinceUs: Math.max(aliveUs, sinceUs), earliestUs: Math.max(aliveUs, event.us - maxUs), event });
   }
 
   const [first] = found.sort((a, b) => a.sinceUs - b.sinceUs);
@@ -90,12 +97,19 @@ export function findSilenceOnset(
   return exact ?? { ...first, earliestUs: Math.min(first.sinceUs, Math.max(...fitting)) };
 }
 
+/** Whether the line reports a closed connection that its server opened again at once, so that the peer was running. */
+export function isReopened({ server, us, fact }: ClusterLogEvent, mentions: LogEventList, beforeUs = 0): boolean {
+  if (fact.type !== 'contactLost' || fact.why !== 'closed') return false;
+  const near = sliceByTime(mentions, us - beforeUs, us + SPREAD_US);
+  return near.some((event) => isEventType(event, 'contactRestored') && event.server === server);
+}
+
 /**
  * Returns the minimum and maximum time for which the peer had been silent when this line was logged. Empty if unknown.
  */
 function getSilenceDurationBounds(event: ClusterLogEvent, timeouts: ElectionTimeoutEstimates): number[] {
-  const ownUs = getElectionTimeoutEstimate(event.server, timeouts);
-  const [minUs, maxUs] = timeouts.timeoutRangeUs ?? [ownUs, ownUs];
+  const minUs = getMinTimeoutUs(event.server, timeouts);
+  const maxUs = getMaxTimeoutUs(event.server, timeouts);
   if (isEventType(event, 'leaderLost', 'electionTimeout'))
     return [minUs, (isEventType(event, 'leaderLost') ? 2 : 3) * maxUs];
   if (!isEventType(event, 'contactLost')) return [];

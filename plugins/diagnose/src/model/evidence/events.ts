@@ -81,24 +81,22 @@ export function groupEventsByServer(
  * election, and a server that was paused notices the loss only when it resumes.
  */
 function markUnboundedSilences(log: LogEventList): LogEventList {
-  let electedUs = -Infinity;
+  // Until the log shows an election, it may have been just before the first line.
+  let electedUs = log[0]?.us ?? 0;
   return log.map((event) => {
     if (entersRole(event, 'leader')) electedUs = event.us;
-    const isAwake = (later: ClusterLogEvent) =>
-      isEventType(later, 'slow') &&
-      later.fact.what === 'heartbeat' &&
-      Number(later.fact.worstUs) > CONNECTION_TIMEOUT_US;
+    const isAwake = ({ fact }: ClusterLogEvent): boolean =>
+      fact.type === 'contactRestored'
+        ? isEventType(event, 'contactLost') && event.fact.isRead === true && event.fact.peer === fact.peer
+        : fact.type === 'slow' && fact.what === 'heartbeat' && Number(fact.worstUs) > CONNECTION_TIMEOUT_US;
     if (
       isEventType(event, 'contactLost') &&
       sliceByTime(log, event.us - SIMULTANEOUS_US, event.us + SIMULTANEOUS_US).some(isAwake)
     )
-      return { ...event, fact: { type: 'contactLost', peer: event.fact.peer, why: null } };
+      return { ...event, fact: { type: 'contactLost', peer: event.fact.peer, why: null, isOnResume: true } };
 
-    if (
-      !isEventType(event, 'contactLost') ||
-      Math.abs(event.us - (event.fact.silentUs ?? 0) - electedUs) > SIMULTANEOUS_US
-    )
-      return event;
+    if (!isEventType(event, 'contactLost') || event.fact.silentUs === undefined) return event;
+    if (event.us - event.fact.silentUs > electedUs + SIMULTANEOUS_US) return event;
     return { ...event, fact: { ...event.fact, isAtLeast: true } };
   });
 }
@@ -112,14 +110,10 @@ function ensureTimestamps(all: readonly LogObservation[]): readonly LogObservati
 }
 
 /**
- * Reclassifies "leader lost" events that may stem from a leadership transfer. Only an election timeout or a silent
+ * Reclassifies "leader lost" events that may stem from a leadership transfer. Only its own timeout or a silent
  * connection shows that the leader was really lost.
  */
 function reclassifyHandOvers(logs: LogEventsByServer): LogEventsByServer {
-  const timeouts = [...logs.values()]
-    .flatMap((log) => log.filter(({ fact }) => fact.type === 'electionTimeout'))
-    .sort((a, b) => a.us - b.us);
-
   const isSilent = ({ server, us }: ClusterLogEvent, peer: ServerKey): boolean =>
     sliceByTime(logs.get(server) ?? [], us - CONNECTION_TIMEOUT_US, us + CONNECTION_TIMEOUT_US - ELECTION_US / 2).some(
       (event) =>
@@ -129,11 +123,14 @@ function reclassifyHandOvers(logs: LogEventsByServer): LogEventsByServer {
         event.fact.why === 'unreachable',
     );
 
+  const hasTimedOut = ({ server, us }: ClusterLogEvent): boolean =>
+    sliceByTime(logs.get(server) ?? [], us - ELECTION_US, us).some(({ fact }) => fact.type === 'electionTimeout');
+
   const reclassify = (event: ClusterLogEvent): ClusterLogEvent =>
     isEventType(event, 'leaderLost') &&
     event.fact.peer !== null &&
     !isSilent(event, event.fact.peer) &&
-    !hasItemInTimeRange(timeouts, event.us - ELECTION_US, event.us + ELECTION_US)
+    !hasTimedOut(event)
       ? { ...event, fact: { type: 'hasLed', peer: event.fact.peer } }
       : event;
   return new Map([...logs].map(([server, log]) => [server, log.map(reclassify)]));

@@ -35,6 +35,8 @@ export interface LogEvidence extends ElectionTimeoutEstimates {
   readonly areDistinct: (a: ServerKey, b: ServerKey) => boolean;
   /** Whether followers log who their leader is. They do in etcd; in hashicorp/raft only the leader itself logs it. */
   readonly followersLogLeader: boolean;
+  /** When each server last logged that it had lost its connections during a pause of its own. */
+  readonly lastResumeUs: ReadonlyMap<ServerKey, number>;
   readonly recording: ParsedClusterLogs;
   readonly logs: LogEventsByServer;
   /** The events of all servers, sorted by time. */
@@ -72,6 +74,7 @@ export function collectLogEvidence(recording: ParsedClusterLogs): LogEvidence {
     areClocksKnown: isKnown,
     doClocksDiffer: isDifferent && !isKnown && !(isMeasured && missing.noGapsNear(0, Infinity)),
     followersLogLeader: events.some(({ fact }) => fact.type === 'leaderKnown' && fact.term !== null),
+    lastResumeUs: new Map(events.filter(({ fact }) => 'isOnResume' in fact).map(({ server, us }) => [server, us])),
     areDistinct: createDistinctnessCheck(recording.servers),
     ...estimateElectionTimeouts(logs, missing, recording.files),
   };
@@ -88,14 +91,13 @@ function computeLogSpans({ servers }: ParsedClusterLogs, clocks: ReadonlyMap<Ser
 
 /** The default election timeout of etcd and hashicorp/raft. */
 export const DEFAULT_ELECTION_TIMEOUT_US = 1_000_000;
-/** The default of Consul and Vault, whose followers do not log it. */
-const CONSUL_ELECTION_TIMEOUT_US = 5_000_000;
+/** The longest default among the programs that embed them, such as Consul, Vault and k3s. */
+const LONGEST_DEFAULT_TIMEOUT_US = 5_000_000;
 const MAX_ELECTION_TIMEOUT_US = 50_000_000;
 
 /**
- * Estimates each server's minimum election timeout. etcd logs it at startup, and a hashicorp/raft leader reports a
- * follower as lost after half of it. Otherwise it is inferred from the waits before elections, which are random between
- * one and two timeouts.
+ * Estimates each server's minimum election timeout. etcd and Vault log it at startup. Otherwise it is
+ * inferred from the waits before elections, which are random between one and two timeouts.
  */
 function estimateElectionTimeouts(
   logs: LogEventsByServer,
@@ -103,30 +105,26 @@ function estimateElectionTimeouts(
   files: ParsedClusterLogs['files'],
 ): ElectionTimeoutEstimates {
   const isCoarse = files.some((file) => file.isCoarse);
-  let isStated = false;
   const timeoutsUs = new Map<ServerKey, number>();
   for (const [server, log] of logs) {
     const steps = log.filter((event) =>
       isEventType(event, 'role', 'leaderKnown', 'started', 'electionTimeout', 'newerTerm'),
     );
-    const waits = listFullWaitsUs(steps, missing);
-    const leases = listTimeoutsFromLeasesUs(log, steps[0]?.us, missing);
-
-    const minUs = leases.reduce((a, b) => Math.min(a, b), findRobustMinimum(waits) ?? Infinity);
+    const minUs = findRobustMinimum(listFullWaitsUs(steps, missing)) ?? Infinity;
     // Configured timeouts are usually whole seconds.
     const roundUs =
       Math.floor(minUs / DEFAULT_ELECTION_TIMEOUT_US + (isCoarse ? 0.5 : 0.01)) * DEFAULT_ELECTION_TIMEOUT_US || minUs;
     const us = log.findLast((event) => isEventType(event, 'timeoutSet'))?.fact.timeoutUs ?? roundUs;
     if (us < MAX_ELECTION_TIMEOUT_US) timeoutsUs.set(server, us);
-    isStated ||= leases.length > 0 || log.some((event) => isEventType(event, 'timeoutSet'));
   }
 
   const measuredUs = findRobustMinimum([...timeoutsUs.values()]);
   const timeoutUs = measuredUs ?? DEFAULT_ELECTION_TIMEOUT_US;
-  const isGuess = !isStated && files.some(({ format }) => format === 'hashicorp');
+  const isStated = [...logs.values()].some((log) => log.some((event) => isEventType(event, 'timeoutSet')));
   // A measured wait is between one and two timeouts long.
   const minUs = clamp(DEFAULT_ELECTION_TIMEOUT_US, timeoutUs / 2, timeoutUs);
-  return { timeoutsUs, timeoutUs, timeoutRangeUs: isGuess ? [minUs, measuredUs ?? CONSUL_ELECTION_TIMEOUT_US] : null };
+  const timeoutRangeUs = isStated ? null : ([minUs, measuredUs ?? LONGEST_DEFAULT_TIMEOUT_US] as const);
+  return { timeoutsUs, timeoutUs, timeoutRangeUs };
 }
 
 /** Returns the shortest time, ignoring outliers below half the median. */
@@ -182,18 +180,4 @@ function listFullWaitsUs(steps: LogEventList, missing: LogGapDetector): number[]
     if ((isWait || isNextTerm) && event.us > before.us) waitsUs.push(event.us - before.us);
   }
   return waitsUs;
-}
-
-/**
- * Infers election timeouts from a leader's reports of lost contact. A leader reports a silent peer when its lease runs
- * out, which is taken to last half an election timeout.
- */
-function listTimeoutsFromLeasesUs(log: LogEventList, sinceUs: number | undefined, missing: LogGapDetector): number[] {
-  const timeoutsUs: number[] = [];
-  for (const { fact, us } of log) {
-    if (fact.type !== 'contactLost' || !fact.silentUs) continue;
-    const beganInLog = us - fact.silentUs > (sinceUs ?? us);
-    if (beganInLog && missing.noGapsNear(us, us)) timeoutsUs.push(2 * fact.silentUs);
-  }
-  return timeoutsUs;
 }

@@ -1,4 +1,4 @@
-import type { ParsedClusterLogs, ServerKey } from '../recording.ts';
+import type { LogFact, ParsedClusterLogs, ServerKey } from '../recording.ts';
 import { isLeaderOnlyFact } from './contact-signals.ts';
 import {
   type ClusterLogEvent,
@@ -14,6 +14,16 @@ const GAP_MARGIN_US = 60_000_000;
 /** A line that must follow another immediately is logged within this time. */
 const MAX_LOGGING_DELAY_US = 2_000_000;
 
+/** Facts that a log at the level of warnings lacks. */
+const INFO_FACTS: readonly LogFact['type'][] = [
+  'started',
+  'role',
+  'leaderKnown',
+  'voteGranted',
+  'stateReported',
+  'configuration',
+];
+
 /**
  * Detects where lines are missing from the logs. A claim that something did not happen requires gap-free logs for that
  * time. What the existing lines prove holds regardless.
@@ -27,11 +37,7 @@ export class LogGapDetector {
   private readonly unreadFromUs: number;
 
   constructor({ files }: ParsedClusterLogs, logs: LogEventsByServer) {
-    // In a file that mixes two servers, the role, start and exit lines can still be attributed. With more servers they
-    // cannot.
-    const countWriters = (fileIndex: number): number =>
-      [...logs.values()].filter((log) => log.some(({ file }) => file === fileIndex)).length;
-    this.hasGapsEverywhere = files.some((file, index) => file.isMixed && countWriters(index) > 2);
+    this.hasGapsEverywhere = [...logs.values()].some(hasOnlyWarnings);
     const findLastUs = (fileIndex: number): number =>
       Math.max(...[...logs.values()].map((log) => log.findLast(({ file }) => file === fileIndex)?.us ?? -Infinity));
     this.unreadFromUs = Math.min(...files.flatMap((file, index) => (file.isCutShort ? findLastUs(index) : [])));
@@ -54,6 +60,11 @@ export class LogGapDetector {
     if (this.hasGapsEverywhere || toUs + GAP_MARGIN_US > this.unreadFromUs) return false;
     return !hasItemInTimeRange(this.gaps, fromUs - GAP_MARGIN_US, toUs + GAP_MARGIN_US);
   }
+}
+
+/** Whether the log may be at a level that hides roles, starts and reconnections. Its silence then proves nothing. */
+export function hasOnlyWarnings(log: readonly Pick<ClusterLogEvent, 'fact'>[]): boolean {
+  return !log.some(({ fact }) => INFO_FACTS.includes(fact.type) || (fact.type === 'contactRestored' && !fact.isLate));
 }
 
 /**

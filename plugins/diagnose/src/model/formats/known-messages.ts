@@ -84,7 +84,7 @@ const ETCD_RULES: readonly MessageRule[] = [
       return tookUs !== null;
     },
   ],
-  [/saved snapshot|leadership transfer failed/, () => SIGN_OF_LIFE],
+  [/saved snapshot/, () => SIGN_OF_LIFE],
   [
     /(?:sending|start to send) database snapshot(?: \[index: \d+, to (?<id>[0-9a-f]+))?/,
     (value) => ({ type: 'snapshotSent', peer: value('id', 'remote-peer-id') }),
@@ -207,7 +207,7 @@ const HASHICORP_RULES: readonly MessageRule[] = [
     /starting leadership transfer/,
     (value) => ({ type: 'transferStarted', peer: /^(?!0x|<nil>).+/.exec(value('id'))?.[0] ?? null }),
   ],
-  [/removed ourself, /, (_, __, text) => parseProcessExit(text)],
+  [/removed ourself, shutting down/, (_, __, text) => parseProcessExit(text)],
   [/snapshot (?:complete up to|to \d+ complete)/, () => SIGN_OF_LIFE],
   [/installing snapshot on/, (value) => ({ type: 'snapshotSent', peer: value('peer') })],
   [/installed remote snapshot/, () => ({ type: 'snapshotReceived', peer: null })],

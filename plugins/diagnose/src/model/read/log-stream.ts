@@ -1,6 +1,5 @@
 import { US_PER_SECOND } from '#base/time.ts';
-import { getOrCreate, type LogFact, type LogLineLocation, type SelfReportedState } from '../recording.ts';
-import type { ServerNameResolver } from './names.ts';
+import type { LogFact, LogLineLocation, SelfReportedState } from '../recording.ts';
 import { type LogTimestamp, timestampLacksYear } from './time.ts';
 
 /** One process run within a log. Its first lines may not identify the server yet. */
@@ -119,8 +118,8 @@ export function recordWriterChange(stream: LogStream, server: string, atUs: numb
 }
 
 /**
- * Whether several servers' lines are interleaved, as in a time-sorted export without host names. Then only lines with a
- * known author are used. Concatenated logs differ in that time jumps back between them.
+ * Whether several servers' lines are interleaved, as in a time-sorted export without host names. Concatenated
+ * logs differ in that time jumps back between them.
  */
 export function hasInterleavedServers({ returns, steps, rising, falling }: LogStream): boolean {
   return returns > 0 && (falling > rising ? steps < -1 : steps > 1);
@@ -207,56 +206,4 @@ function reverseNewestFirstStreams(drafts: readonly PendingObservation[]): Pendi
   const isNewestFirst = ({ stream }: PendingObservation): boolean => stream.falling > stream.rising;
   const backwards = drafts.filter(isNewestFirst).sort((a, b) => a.file - b.file || b.line - a.line);
   return [...drafts.filter((draft) => !isNewestFirst(draft)), ...backwards];
-}
-
-/** A server logs all lines about one step within this time. */
-const ONE_STEP_US = 20_000;
-const MAY_BE_ITSELF = ['voteCounted', 'hasLed', 'memberChanged'];
-
-/**
- * Infers the authors of lines in an interleaved log: a server is never its own peer, and the lines of one step are
- * adjacent.
- */
-export function attributeInterleavedLines(
-  drafts: readonly PendingObservation[],
-  writers: readonly string[],
-  names: ServerNameResolver,
-): void {
-  const signers = drafts.map(({ signature }) => signature.server);
-  // Walking backwards, the time of each server's last line before its next start. A server that has failed logs nothing
-  // further, so one with later lines cannot be the author of a failure.
-  const lastUs = new Map<string | null, number | null>();
-  for (const [draftIndex, { fact, atUs, signature, process }] of [...drafts.entries()].reverse()) {
-    const other = 'peer' in fact && fact.peer && !MAY_BE_ITSELF.includes(fact.type) && names.resolveKey(fact.peer);
-    const endUs = fact.type === 'stopped' && !fact.ordered ? Number(atUs) + US_PER_SECOND : Infinity;
-    const possible = writers.filter(
-      (candidate) => names.resolveKey(candidate) !== other && (lastUs.get(candidate) ?? 0) < endUs,
-    );
-
-    const isNamed = fact.type === 'stopped' ? process.server === null : ['started', 'timeoutSet'].includes(fact.type);
-    const near =
-      isNamed && process.name
-        ? [names.guessServerFromOrigin(process.name)]
-        : findSameStepIndexes(drafts, draftIndex).map((at) => signers[at]);
-    const [writer = null, second] =
-      possible.length === 1 ? possible : possible.filter((candidate) => near.includes(candidate));
-    if (second === undefined) signature.server ??= writer;
-
-    getOrCreate(lastUs, signature.server, () => atUs);
-    if (fact.type === 'started') lastUs.delete(signature.server);
-  }
-}
-
-/**
- * Returns the indexes of the neighbouring lines that the same server probably logged in the same step. Stop and
- * slowness lines appear on several servers at once, so they are linked only to a next line in which a leader hands over
- * or steps down.
- */
-function findSameStepIndexes(drafts: readonly PendingObservation[], index: number): number[] {
-  const draft = drafts[index];
-  const next = drafts[index + 1];
-  const isAnswered = next?.fact.type === 'transferStarted' || next?.own?.role === 'follower';
-  const offsets = !['slow', 'stopped'].includes(draft?.fact.type ?? '') ? [-2, -1, 1, 2, 3] : isAnswered ? [1] : [];
-  const isNear = (at: number): boolean => Math.abs((drafts[at]?.atUs ?? Infinity) - (draft?.atUs ?? 0)) < ONE_STEP_US;
-  return offsets.map((by) => index + by).filter(isNear);
 }

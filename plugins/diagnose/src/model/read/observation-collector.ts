@@ -10,7 +10,6 @@ import {
   type SlownessFact,
 } from '../recording.ts';
 import {
-  attributeInterleavedLines,
   createLoggedProcess,
   createLogStream,
   getProcessServer,
@@ -42,12 +41,9 @@ export class LogObservationCollector {
   private streamKey = '';
   private source: string | null = null;
   private signature: LogLineAuthor = { server: null };
-  /** The configured names of the servers. `isSigned` is true if one line gives both the name and the server. */
-  private readonly serverNames = new Map<
-    string,
-    { stream: LogStream; server: string; name: string; isSigned: boolean }
-  >();
-  /** The files that interleave the lines of several servers. */
+  /** The configured names of the servers. */
+  private readonly serverNames = new Map<string, { stream: LogStream; server: string; name: string }>();
+  /** The files that interleave the lines of several servers, and do not name the author of each. */
   readonly mixedFiles = new Set<number>();
   private atUs: number | null = null;
   private isCoarse = false;
@@ -210,22 +206,21 @@ export class LogObservationCollector {
     if (process.server === null) process.server = server;
     else stream.process = { ...createLoggedProcess(process), server, ...(process.vault && { vault: process.vault }) };
     stream.writers.set(server, server);
-    if (process.name !== null) this.recordName(server, process.name, false);
+    if (process.name !== null) this.recordName(server, process.name);
   }
 
   /** Records the configured name of the logging server. */
   setWriterName(name: string): void {
-    const { stream, signature } = this;
-    const { process } = stream;
+    const { process } = this.stream;
     if (process.server === null) process.name = name;
-    else this.recordName(process.server, name, signature.server !== null);
+    else this.recordName(process.server, name);
   }
 
-  private recordName(server: string, name: string, isSigned: boolean): void {
-    const key = `${this.streamKey} ${server} ${name} ${isSigned}`;
+  private recordName(server: string, name: string): void {
+    const key = `${this.streamKey} ${server} ${name}`;
     // Reinsert the key, so that the most recent name wins.
     this.serverNames.delete(key);
-    this.serverNames.set(key, { stream: this.stream, server, name, isSigned });
+    this.serverNames.set(key, { stream: this.stream, server, name });
   }
 
   /** Records the address at which peers reach the logging server. */
@@ -243,13 +238,14 @@ export class LogObservationCollector {
     this.sampler?.add(this.drafts);
     this.drafts = this.sampler?.finish() ?? this.drafts;
 
-    for (const { stream, server, name, isSigned } of this.serverNames.values()) {
-      if (isSigned || !hasInterleavedServers(stream)) this.names.registerId(server, { name });
+    for (const { stream, server, name } of this.serverNames.values()) {
+      if (!hasInterleavedServers(stream)) this.names.registerId(server, { name });
     }
-    for (const stream of [...this.streams.values()].filter(hasInterleavedServers)) {
-      const drafts = this.drafts.filter((draft) => draft.stream === stream && draft.fact.type !== 'ran');
-      attributeInterleavedLines(sortObservationsByTime(drafts), [...stream.writers.keys()], this.names);
+
+    for (const { file, stream, signature, fact } of this.drafts) {
+      if (hasInterleavedServers(stream) && signature.server === null && fact.type !== 'ran') this.mixedFiles.add(file);
     }
+    this.drafts = this.drafts.filter(({ file }) => !this.mixedFiles.has(file));
 
     const getWriter = this.createWriterLookup();
     const copies = new DuplicateFilter();
@@ -258,7 +254,6 @@ export class LogObservationCollector {
       const { file, line, atUs, slackUs } = draft;
       const { fact, own } = withPreVote(draft);
       const server = getWriter(draft);
-      if (hasInterleavedServers(draft.stream)) this.mixedFiles.add(file);
       if (server === null || (fact.type === 'ran' && hasInterleavedServers(draft.stream))) continue;
 
       const written = {

@@ -123,14 +123,25 @@ export function* checkTermsNeverDecrease({ observations }: ParsedClusterLogs): G
   }
 }
 
-/** Checks that etcd restarts with a term that it had time to save. A simulated disk may be slow without a line. */
+/**
+ * Checks that etcd restarts with a term that a peer saw it in. It logs a term before it saves it, and sends messages
+ * only afterwards, so its own lines prove nothing.
+ */
 export function* checkTermSurvivesRestart(recording: ParsedClusterLogs): Generator<LoggedViolation> {
   for (const fall of findTermFalls(recording)) {
-    const { server, from, to, before, after, keptLog, hadTimeToSave } = fall;
-    const isEtcd = recording.files[after.file]?.format === 'etcd';
-    if (isEtcd && keptLog && hadTimeToSave && isTermFallCertain(fall, recording))
-      yield createLoggedViolation({ type: 'termFell', from, to, server }, before, after);
+    const { server, from, to, after, keptLog } = fall;
+    if (recording.files[after.file]?.format !== 'etcd' || !keptLog || !isTermFallCertain(fall, recording)) continue;
+
+    const seen = recording.observations.find(
+      (by) => by.server !== server && Number(by.atUs) < Number(after.atUs) && showsMessageInTerm(by.fact, server, from),
+    );
+    if (seen !== undefined) yield createLoggedViolation({ type: 'termFell', from, to, server }, seen, after);
   }
+}
+
+function showsMessageInTerm(fact: LogFact, sender: ServerKey, term: number): boolean {
+  const isVote = 'isPre' in fact && !fact.isPre && fact.type !== 'voteAsked';
+  return (isVote || fact.type === 'newerTerm') && 'peer' in fact && fact.peer === sender && fact.term === term;
 }
 
 /** Checks that a leader's log and commit index only grow. Within one term, a leader cannot have restarted. */

@@ -43,6 +43,7 @@ const found = {
   cutOffFromAll: '{servers} had no contact with any other server until {to}.',
   cutOffFromAllToTheEnd: '{servers} had no contact with any other server for the rest of the logs.',
   lostContact: '{servers} lost contact with {peers}.',
+  unheard: '{peers} stopped hearing from {servers}.',
   lostAll: '{servers} lost contact with all other servers.',
   oneWay: 'Some messages still arrived, but only in one direction.',
   certificate: 'A certificate was not accepted.',
@@ -65,6 +66,7 @@ const lengths = {
   atMost: 'up to {most}',
   between: '{least} to {most}',
   unknown: 'an unknown time',
+  assuming: '{length} (if the election timeout is {timeout})',
 } as const;
 
 /** Why a process ended. */
@@ -117,10 +119,11 @@ const causes = {
   frozen: '{leader}, the leader, was unresponsive: either its process or its machine was paused.',
   sealed: '{leader}, the leader, was sealed.',
   cutOff: '{leader}, the leader, had lost contact with {peers}.',
+  cutOffAndLeft: '{leader}, the leader, lost its majority and stepped down. It had lost contact with {peers}.',
   quorumLost: '{leader}, the leader, stepped down, because it had stopped hearing from a majority.',
   endedFor: 'The leader process on {leader} ended: {reason}.',
   removed: '{leader}, the leader, was removed from the cluster.',
-  cameBack: '{peer} had been without a leader and then reconnected to the others.',
+  removedAndLeft: '{leader}, the leader, was removed from the cluster and stepped down.',
   unheard: '{peer} stopped hearing from {leader}, the leader.',
   timeouts: '{leader} had to step down, because {peer} has a much shorter election timeout and started an election.',
   nobodyKnown: 'The logs do not show who the previous leader was.',
@@ -140,7 +143,8 @@ const causes = {
   returned:
     '{peer} came back with a higher term, so {leader} had to step down. {peer} had raised its term with every election it failed to win. PreVote prevents this.',
   challenged: '{leader} had to step down, because {peer} had started an election.',
-  challengedBySome: '{leader} had to step down, because another server had started an election.',
+  replaced:
+    '{leader}, the leader, stepped down when it learned of a later term. The logs do not say why that term began.',
   unknown: 'The logs do not say why {leader} stopped being the leader.',
 } as const;
 
@@ -245,13 +249,14 @@ const summary = {
   unknownClocks:
     'The logs do not show whether the servers’ clocks agree. If the clocks differ, times in this report are wrong.',
   mixed:
-    '{file} contains lines from several servers. Those that do not say which server wrote them are left out. To learn more, save each server’s log in a separate file.',
+    '{file} was not read, because it mixes the lines of several servers and some do not say who wrote them. Save each server’s log in a separate file, or export them with the machine’s name in every line.',
   noOutage: 'There was no outage.',
   alwaysLed: 'These logs do not show any period without a leader.',
   perhapsLed: 'These logs do not show whether there was a leader throughout.',
   leaderless: 'The cluster was without a leader {count} {count:time|times}, for {total} in total.',
   leaderlessAtLeast: 'The cluster was without a leader at least {count} {count:time|times}.',
   leaderlessOnce: 'There was no leader for {duration}, starting at {from}.',
+  orEarlier: '{time} or earlier',
   more: 'There may have been more such periods.',
   longest: 'The longest of these periods lasted {duration}, starting at {from}.',
   lasting: 'The last failure began at {from} and is still ongoing when the logs end.',

@@ -40,6 +40,7 @@ const found = {
   cutOffFromAll: '{servers} 与其他所有服务器失去联系，直到 {to}。',
   cutOffFromAllToTheEnd: '{servers} 与其他所有服务器失去联系，直到日志结束。',
   lostContact: '{servers} 与 {peers} 失去联系。',
+  unheard: '{peers} 不再收到 {servers} 的消息。',
   lostAll: '{servers} 与其他所有服务器失去联系。',
   oneWay: '仍有一些消息到达，但只有一个方向。',
   certificate: '有证书未被接受。',
@@ -58,6 +59,7 @@ const lengths = {
   atLeast: '至少 {least}',
   atMost: '最多 {most}',
   unknown: '一段未知的时间',
+  assuming: '{length}（假设选举超时为 {timeout}）',
   between: '{least} 至 {most}',
 } as const;
 
@@ -106,10 +108,11 @@ const causes = {
   frozen: '领导者 {leader} 停顿了：进程或机器处于暂停状态。',
   sealed: '领导者 {leader} 被封印了。',
   cutOff: '领导者 {leader} 与 {peers} 失去联系。',
+  cutOffAndLeft: '领导者 {leader} 失去了多数派，于是退位。它与 {peers} 失去了联系。',
+  removedAndLeft: '领导者 {leader} 被移出集群，于是退位。',
   quorumLost: '领导者 {leader} 退位了，因为它不再收到多数派的消息。',
   endedFor: '领导者 {leader} 的进程结束了：{reason}。',
   removed: '领导者 {leader} 被移出了集群。',
-  cameBack: '{peer} 此前一直没有领导者，这时重新联系上了其他服务器。',
   unheard: '{peer} 不再收到领导者 {leader} 的消息。',
   timeouts: '{leader} 不得不退位，因为 {peer} 的选举超时短得多，并发起了选举。',
   nobodyKnown: '日志没有显示此前谁是领导者。',
@@ -129,7 +132,7 @@ const causes = {
   returned:
     '{peer} 带着更高的任期回来，所以 {leader} 只能退位。{peer} 此前多次参选都没有当选，而每次参选都会提高自己的任期。PreVote (预投票) 可以避免这种情况。',
   challenged: '{peer} 参选，所以 {leader} 只能退位。',
-  challengedBySome: '另一台服务器参选，所以 {leader} 只能退位。',
+  replaced: '领导者 {leader} 得知有更新的任期后退位。日志没有说明那个任期为什么开始。',
   unknown: '日志没有说明 {leader} 为什么不再领导。',
 } as const;
 
@@ -225,12 +228,13 @@ const summary = {
   leaderlessAtLeast: '至少有 {count} 次没有领导者。',
   unknownClocks: '日志没有表明各服务器的时钟是否一致。如果不一致，本报告中的时刻就有误差。',
   mixed:
-    '{file} 中混有多个服务器的日志，没有注明由哪个服务器写出的行已略去。想知道得更多，请把每个服务器的日志分别保存为一个文件。',
+    '没有读取 {file}：它混有多个服务器的日志，而且有些行没有注明由谁写出。请把每个服务器的日志分别保存为一个文件，或在导出时让每一行都带上机器名。',
   noOutage: '服务没有中断。',
   alwaysLed: '日志中没有出现缺少领导者的时段。',
   perhapsLed: '日志没有表明是否一直有领导者。',
   leaderless: '有 {count} 次没有领导者，合计 {total}。',
   leaderlessOnce: '从 {from} 开始，有 {duration} 没有领导者。',
+  orEarlier: '{time} 或更早',
   more: '这样的时段可能不止一个。',
   longest: '其中最长的一次从 {from} 开始，持续 {duration}。',
   lasting: '最后一次故障从 {from} 开始，到日志结束时仍未结束。',

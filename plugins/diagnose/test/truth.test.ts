@@ -1,0 +1,147 @@
+import { describe, expect, it } from 'vitest';
+import { fillTemplate } from '#texts/template.ts';
+import { sampleCases, sampleSeeds } from '../../../test/level.ts';
+import { patternOf } from '../../../test/text-patterns.ts';
+import { outagesToJson } from '../src/describe/outages.ts';
+import { getCutLinksAt, getLaneStatesAt } from '../src/state/lanes.ts';
+import { analyzeWithPicture } from './compare-pictures.ts';
+import { findFalseClaims, listLogSelections } from './false-claims.ts';
+import {
+  analyzeSampleLogs,
+  listFindingSentences,
+  loadSampleLogs,
+  SAMPLE_CLUSTERS,
+  type SampleClusterName,
+  type SampleLogFile,
+  toEnglishReportText,
+} from './samples.ts';
+import { en } from './texts.ts';
+import { getSampleTruth } from './truth.ts';
+
+const { causes, found, lengths } = en.clusterLogs;
+
+function listFalseClaims(cluster: SampleClusterName, logs: readonly SampleLogFile[]): string[] {
+  return findFalseClaims(logs, getSampleTruth(cluster), analyzeSampleLogs(loadSampleLogs(cluster)));
+}
+
+/** The seeds of the random cuts. */
+const SEEDS = sampleSeeds([], 40);
+
+it.each(SAMPLE_CLUSTERS)(
+  'no report or picture of some logs of %s contradicts what happened',
+  (cluster) => {
+    const logs = loadSampleLogs(cluster);
+    const truth = getSampleTruth(cluster);
+    const whole = analyzeSampleLogs(logs);
+
+    const selections = sampleCases(listLogSelections(logs, SEEDS), 7, 'release');
+    const claims = selections.flatMap(({ name, logs: some }) =>
+      findFalseClaims(some, truth, whole).map((claim) => `${name}: ${claim}`),
+    );
+    expect(claims).toEqual([]);
+  },
+  120_000,
+);
+
+it.each([
+  ['etcd-one-way', 'n1.log'],
+  ['etcd-one-way', 'n3.log'],
+  ['etcd-clocks', 'n3.log'],
+] as const)('the bounds of the outages of %s hold without %s', (cluster, missing) => {
+  const logs = loadSampleLogs(cluster).filter(({ name }) => name !== missing);
+  expect(listFalseClaims(cluster, logs)).toEqual([]);
+});
+
+it('names the leader that a follower’s own line names', () => {
+  const logs = loadSampleLogs('hashicorp-cluster').filter(({ name }) => name === 'server-2.log');
+
+  expect(listFindingSentences(analyzeSampleLogs(logs)).at(-1)).toMatch(patternOf(causes.ended, { leader: 'server-1' }));
+  expect(listFalseClaims('hashicorp-cluster', logs)).toEqual([]);
+});
+
+it('draws a server that was told to stop as running for as long as it holds elections', () => {
+  const { report, lanes } = analyzeWithPicture(loadSampleLogs('etcd-journald'));
+  const atUs = Date.parse('2026-12-18T04:47:59.8Z') * 1000 - Number(report.fromUs);
+  const address = report.servers.findIndex(({ label }) => label === 'n2') + 1;
+
+  expect(getLaneStatesAt(lanes, atUs).get(address)).toMatchObject({ state: 'up', role: 'candidate' });
+});
+
+it('blames no network for the silence of a server whose log has ended', () => {
+  const logs = loadSampleLogs('etcd-cluster').map(({ name, lines }) => {
+    const end = name === 'n1.log' ? '03:41:35' : '03:41:48';
+    return { name, lines: lines.filter((line) => (/T([\d:]+)/.exec(line)?.[1] ?? '') < end) };
+  });
+  const { report, lanes } = analyzeWithPicture(logs);
+
+  expect(listFindingSentences(report).join('\n')).toContain(
+    fillTemplate(found.unheard, { peers: 'n2, n3, n4 and n5', servers: 'n1' }),
+  );
+  expect(outagesToJson(report)).toMatchObject([{ cause: ['unknown'], who: ['n1'] }]);
+  expect(getCutLinksAt(lanes, lanes.endUs).size).toBe(0);
+});
+
+describe('hashicorp/raft, in lines that a model wrote', () => {
+  type Line = readonly [second: number, text: string];
+
+  function logOf(name: string, ...lines: Line[]): SampleLogFile {
+    const formatLine = ([second, text]: Line): string =>
+      `${new Date(Date.UTC(2026, 5, 1, 9) + second * 1000).toISOString()} [INFO]  raft: ${text}`;
+    return { name, lines: lines.map(formatLine) };
+  }
+
+  const follows = (second: number): Line => [second, 'entering follower state'];
+  const wins = (second: number, term: number, lastLeader = ''): Line[] => [
+    [second, `heartbeat timeout reached, starting election: last-leader-id=${lastLeader}`],
+    [second, `entering candidate state: term=${term}`],
+    [second + 0.02, 'entering leader state'],
+  ];
+  const losesMajority = (second: number, lease: string): Line[] => [
+    [second, `failed to contact: server-id=q time=${lease}`],
+    [second, `failed to contact: server-id=r time=${lease}`],
+    [second, 'failed to contact quorum of nodes, stepping down'],
+  ];
+
+  it('tells of a stated step-down, and takes a long lease for no pause', () => {
+    const report = analyzeSampleLogs([logOf('p', ...losesMajority(30, '2.6s'))]);
+
+    expect(toEnglishReportText(report).summary).toContain(
+      fillTemplate(causes.cutOffAndLeft, { leader: 'p', peers: 'q and r' }),
+    );
+    expect(report.serverFaults.map(({ kind }) => kind)).not.toContain('frozen');
+  });
+
+  it('does not take the lease for half of the election timeout', () => {
+    // The timeout is 5 s, and q failed at second 88.
+    const report = analyzeSampleLogs([
+      logOf('p', follows(0), ...wins(7, 2), ...losesMajority(40, '501ms'), follows(40), [
+        70,
+        'snapshot complete up to',
+      ]),
+      logOf('q', follows(0), ...wins(49, 3, 'p'), [80, 'snapshot complete up to']),
+      logOf('r', follows(0), ...wins(100, 4, 'q')),
+    ]);
+    const last = outagesToJson(report).at(-1);
+
+    expect(report.serverFaults.map(({ kind }) => kind)).not.toContain('frozen');
+    expect(last?.leastSeconds).toBeLessThanOrEqual(12);
+    expect(last?.mostSeconds).toBeGreaterThanOrEqual(12);
+    expect(last?.assumedTimeoutSeconds).toEqual([3.5, 7]);
+    expect(listFindingSentences(report).at(-1)).toMatch(patternOf(lengths.assuming, { timeout: '3.5 to 7 s' }));
+  });
+
+  it('tells of a leader that removed itself and runs on', () => {
+    const removal: Line[] = [
+      [20, 'updating configuration: command=RemoveServer server-id=p'],
+      [20.01, 'removed ourself, transitioning to follower'],
+      follows(20.01),
+    ];
+    const report = analyzeSampleLogs([
+      logOf('p', follows(0), ...wins(2, 2), ...removal),
+      logOf('q', follows(0), ...wins(22, 3, 'p')),
+    ]);
+
+    expect(toEnglishReportText(report).summary).toContain(fillTemplate(causes.removedAndLeft, { leader: 'p' }));
+    expect(report.serverFaults).toEqual([]);
+  });
+});
