@@ -113,6 +113,7 @@ it.each([
       ['Bo', TASK],
     ],
   ],
+  ['also if the last student has none', `Ada\n${LAB}\nBo\n${TASK}\nCy`, [['Ada', LAB], ['Bo', TASK], ['Cy']]],
   ['unless they may stand below', `Lab\n${LAB}\nAda\n${TASK}\nBo`, [['Lab'], ['', LAB], ['Ada'], ['', TASK], ['Bo']]],
   ['unless it is a title', `Lab\n${LAB}\n${TASK}`, [['Lab'], ['', LAB], ['', TASK]]],
 ])('gives a link the name above it, %s', (_, text, rows) => {

@@ -1,5 +1,6 @@
 import { strToU8, zipSync } from 'fflate';
 import { beforeAll, expect, it } from 'vitest';
+import { signProgram } from '#features/build-raft/model/signature.ts';
 import { getSolution } from '#features/build-raft/model/solution.ts';
 import { buildScenarioHash } from '#package/cli/page.ts';
 import { interpreterPort } from '#scenario/code.ts';
@@ -36,6 +37,24 @@ it('grades each row by the step that is due, whatever is wrong with the others',
   expect(exit).toBe(6);
   expect(output + errors).toMatchSnapshot();
   expect(io.progressLines.at(-1)).toContain('4 of 4');
+});
+
+it('takes a name from Hand in, unless a list gives one', async () => {
+  const signed = signProgram(signProgram(getSolution(1), 'Someone Else'), ' 李华 ');
+  const link = await handIn(signed, 1);
+  const files = { 'raft.py': signed, 'mail.txt': `Hello,\n${link}`, 'class.csv': `Name,Link\nAda,${link}\n,${link}` };
+
+  const { output } = await runCliInMemory('check class.csv raft.py mail.txt --step 1 --json', files);
+  expect(JSON.parse(output).rows).toMatchObject(['Ada', '李华', '李华', '李华'].map((name) => ({ name, score: 1 })));
+});
+
+it('saves the names of a list and of loose files in one column', async () => {
+  const files = { 'class.csv': 'Student,Link\nAda,#/task/new-leader', 'bo.txt': '#/task/new-leader' };
+  const { output } = await runCliInMemory('check class.csv bo.txt --csv -', files);
+
+  const firstCells = output.split('\r\n', 3).map((line) => line.replace('\uFEFF', '').split(',')[0]);
+  expect(firstCells).toEqual(['Student', 'Ada', 'bo']);
+  expect(output).not.toContain('Name');
 });
 
 it('asks all ten steps by default, and exits with 0 only if every row is solved', async () => {

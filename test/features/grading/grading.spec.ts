@@ -21,6 +21,9 @@ const getScores = (page: Page) => page.locator('.grading-table tbody td:nth-chil
 const readStorage = (page: Page) =>
   page.evaluate(() => ['programs', 'build'].map((name) => localStorage.getItem(`raftlight.${name}`)));
 
+const asksBeforeLeaving = (page: Page) =>
+  page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+
 async function paste(page: Page, text: string): Promise<void> {
   await page.getByLabel(en.listing.editing.editor).focus();
   await page.keyboard.press('Control+a');
@@ -46,6 +49,8 @@ test('homework goes from the students’ link to a grade book that equals the co
   await press(page, build.handIn);
   const field = page.getByRole('textbox', { name: en.dialogs.share.link, exact: true });
   await expect(field).toHaveValue(/#\/run/);
+  await page.getByLabel(build.handingIn.name).fill('Ada Lovelace');
+  await waitUntilIdle(page);
   const link = await field.inputValue();
   expect(runNode('.', 'lib/raftlight.js', 'check', link).stdout).toContain('NOT SOLVED Build Raft up to step 3');
   const ownWork = await readStorage(page);
@@ -64,10 +69,13 @@ test('homework goes from the students’ link to a grade book that equals the co
   await chooseFiles(page, grading.chooseFiles, archive);
   await starting;
   await expect(getScores(page)).toHaveText(['1 of 3', '2 of 3', '3 of 3', grading.notGraded]);
+  await expect(page.getByRole('rowheader', { name: 'Ada Lovelace' })).toBeVisible();
   expect(await findAxeViolations(page)).toEqual([]);
 
+  expect(await asksBeforeLeaving(page)).toBe(true);
   const downloading = page.waitForEvent('download');
   await press(page, grading.download);
+  expect(await asksBeforeLeaving(page)).toBe(false);
   const saved = readFileSync(await (await downloading).path(), 'utf8');
   const command = [`${process.cwd()}/lib/raftlight.js`, 'check', 'class.zip', '--step', '3', '--csv', '-'];
   expect(saved).toBe(runNode(test.info().outputDir, ...command).stdout);

@@ -193,6 +193,8 @@ it.each([
   ['ada.raftlight.json', '{}', ['ada: scenario']],
   ['late.txt', `${LINK}\n${LINK}`, ['late:1: link', 'late:2: link']],
   ['late.txt', `Bo ${LINK}\nCy ${LINK}`, ['Bo: link', 'Cy: link']],
+  ['one.txt', `Ann ${LINK}`, ['Ann: link']],
+  ['one.txt', `Ann Lee\n${LINK}`, ['Ann Lee: link']],
   ['late.txt', `Name Link\nBo ${LINK}\nCy`, ['Bo: link', 'Cy: ']],
   ['late.csv', `Name,Link\nBo,${LINK}\n,${LINK}`, ['Bo: link', 'late:3: link']],
 ])('gives %s with %j the same rows alone, in a folder and in a ZIP', async (path, text, rows) => {
@@ -204,9 +206,19 @@ it.each([
     expect(await listKinds(contents)).toEqual([...rows, 'zoe: program']);
 });
 
+it.each(['ada/raft.py', 'home/ada/raft.py'])('names the only program %s after its folder', async (path) => {
+  expect(await listKinds({ [path]: PROGRAM })).toEqual(['ada: program']);
+});
+
+it('says so if the names above the links may also stand below them', async () => {
+  const files = toFiles({ 'a.txt': `Ada\n${LINK}\nBo\n${LINK}\nCy` });
+  expect(await read(files)).toMatchObject({ value: { doubtfulPairings: ['a.txt'] } });
+});
+
 it.each([
   [LINK, [], []],
-  [`Ada ${LINK}\nBo`, ['a.txt'], []],
+  [`Ada ${LINK}\nBo`, [], []],
+  [`Here is my link: ${LINK}\nBo`, ['a.txt'], []],
   [`Ada ${LINK}\nBo ${LINK}`, [], ['a.txt']],
   [`Name Link\nAda ${LINK}\nBo ${LINK}`, [], []],
 ])('says whether %j could be either a list or one student’s text', async (text, doubtfulTexts, doubtfulLists) => {

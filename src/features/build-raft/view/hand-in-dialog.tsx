@@ -2,6 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editing/programs.ts';
 import { compileProgram } from '#languages/code/model/program.ts';
 import { Button } from '#page/controls/button.tsx';
+import { TextField } from '#page/controls/fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
 import { useJob } from '#page/hooks/use-job.ts';
 import { downloadFile } from '#page/sharing/save-file.ts';
@@ -12,6 +13,7 @@ import { encodeStartLink, isLinkTooLong } from '#scenario/links/link.ts';
 import { whileBusy } from '#scheduler/busy.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
 import { scoreVersions } from '../model/score.ts';
+import { signProgram } from '../model/signature.ts';
 import { getSolution } from '../model/solution.ts';
 import { buildProgress, useAssignedStep, useDueStep } from '../state/progress.ts';
 import { getBuildTexts } from '../texts/index.ts';
@@ -23,12 +25,14 @@ export default function HandInDialog({ request }: { readonly request: { readonly
   const dueStep = useDueStep();
   const [{ latest, earlier, errorLine }] = useState(listVersions);
   const [usesBetter, setUsesBetter] = useState(false);
+  const [name, setName] = useState('');
   const [problems, setProblems] = useState<readonly string[]>([]);
 
   const score = useMemo(() => () => scoreVersions(latest, earlier, dueStep), [latest, earlier, dueStep]);
   const { latestScore, better = null } = useJob(score, { renderSliceMs: 0, isUrgent: true }) ?? {};
   const { code, passedStep } = usesBetter && better !== null ? better : { code: latest, passedStep: latestScore };
-  const link = useLink(code, useAssignedStep() ?? request.step);
+  const signed = signProgram(code, name);
+  const link = useLink(signed, useAssignedStep() ?? request.step);
 
   return (
     <ModalDialog title={build.handIn}>
@@ -37,6 +41,7 @@ export default function HandInDialog({ request }: { readonly request: { readonly
         {usesBetter ? handingIn.isEarlier : better !== null && handingIn.hasBetter(better.passedStep, dueStep)}
       </p>
       {errorLine !== undefined && !usesBetter && <ValidationErrorList problems={[handingIn.hasError(errorLine)]} />}
+      <TextField label={handingIn.name} value={name} onChange={setName} />
       <p className="window-note">{handingIn.about}</p>
       <CopyField
         label={dialogs.share.link}
@@ -56,7 +61,7 @@ export default function HandInDialog({ request }: { readonly request: { readonly
             {usesBetter ? handingIn.useLatest : handingIn.useBetter}
           </Button>
         )}
-        <Button variant="secondary" onClick={() => downloadFile('raft.py', code)}>
+        <Button variant="secondary" onClick={() => downloadFile('raft.py', signed)}>
           {dialogs.share.save}
         </Button>
       </footer>

@@ -1,5 +1,6 @@
 import { type CsvSeparator, formatCsv } from '#base/csv.ts';
 import type { OpenedSubmission } from '../model/attempts.ts';
+import { findNameColumn } from '../model/header.ts';
 import type { GradingTexts } from '../texts/index.ts';
 import type { GradeRow } from './rows.ts';
 
@@ -15,7 +16,13 @@ interface InputCell {
  * comma or a semicolon, so that the same spreadsheet opens both.
  */
 export function formatGradeBook(rows: readonly GradeRow[], usualSeparator: CsvSeparator, texts: GradingTexts): string {
-  const inputs = rows.map(({ submission }) => listInputCells(submission, texts));
+  const headers = rows.map(({ submission }) => getHeader(submission));
+  const nameHeadings = headers.map((header) => header?.[findNameColumn(header)]);
+  const nameHeading = nameHeadings.find((heading) => heading !== undefined) ?? texts.grading.columns.name;
+  // All rows have their names in one column, unless each has them in other columns of its list.
+  const addsNames = headers.includes(null) || nameHeadings.some((heading) => heading !== undefined);
+
+  const inputs = rows.map(({ submission }) => listInputCells(submission, nameHeading, addsNames, texts));
   const headings = new Map(inputs.flat().map(({ key, heading }) => [key, heading]));
 
   const header = [...headings.values(), ...listResultHeadings(texts)];
@@ -49,21 +56,32 @@ function findResultColumns(header: readonly string[], texts: GradingTexts): numb
   return first < 0 ? [] : headings.map((_, offset) => first + offset);
 }
 
-function listInputCells({ row, name, id, file }: OpenedSubmission, texts: GradingTexts): InputCell[] {
+/** Without a table's header, no column of the input is known to be the name. */
+function getHeader({ row }: OpenedSubmission): readonly string[] | null {
+  return row?.separator === null ? null : (row?.header ?? null);
+}
+
+function listInputCells(
+  submission: OpenedSubmission,
+  nameHeading: string,
+  addsName: boolean,
+  texts: GradingTexts,
+): InputCell[] {
+  const { row, name, id, file } = submission;
   const { columns } = texts.grading;
   const written: [heading: string, value: string][] = [];
 
-  // Without a table's header, no column of the input is known to be the name.
-  const header = row?.separator === null ? null : (row?.header ?? null);
-  if (header === null) written.push([columns.name, name]);
+  const header = getHeader(submission);
+  const nameColumn = findNameColumn(header ?? []);
+  if (addsName && nameColumn < 0) written.push([nameHeading, name]);
   if (row === null || row.origin !== null) written.push([columns.file, file]);
   if (id !== null) written.push([columns.id, id]);
 
   const cells = row?.cells ?? [];
   const replaced = findResultColumns(header ?? [], texts);
   for (let column = 0; column < Math.max(cells.length, header?.length ?? 0); column++) {
-    if (!replaced.includes(column))
-      written.push([header?.[column] ?? columns.numbered(column + 1), cells[column] ?? '']);
+    const heading = column === nameColumn ? nameHeading : (header?.[column] ?? columns.numbered(column + 1));
+    if (!replaced.includes(column)) written.push([heading, cells[column] ?? '']);
   }
 
   const counts = new Map<string, number>();

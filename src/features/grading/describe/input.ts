@@ -38,7 +38,7 @@ export function listInputNotes(input: ClassSubmissions, canvasChoice: string, te
   const formatFiles = (files: readonly string[]): string =>
     (files.length > MAX_NAMED_FILES ? [...files.slice(0, MAX_NAMED_FILES), '…'] : files).join(betweenNames);
 
-  const notes = doubtfulLists.map(grading.doubtfulList);
+  const notes = [...doubtfulLists.map(grading.doubtfulList), ...input.doubtfulPairings.map(grading.doubtfulPairing)];
   if (doubtfulTexts.length > 0) notes.push(grading.doubtfulTexts(formatFiles(doubtfulTexts)));
   if (input.isAmbiguous) notes.push(grading.ambiguousNames);
   if (input.canvasDoubt === 'possible') notes.push(grading.mayBeCanvas + texts.betweenSentences + canvasChoice);

@@ -1,6 +1,7 @@
 import type { Compression } from '#base/compression.ts';
 import type { AsyncJob } from '#base/job.ts';
 import { fail, ok, type Result } from '#base/result.ts';
+import { readSignature } from '#features/build-raft/model/signature.ts';
 import { findLinkedStep } from '#features/build-raft/model/steps.ts';
 import { loadLinkedAttempt } from '#features/practise/model/attempt.ts';
 import type { CodeProblem } from '#languages/code/model/language/problems.ts';
@@ -12,7 +13,7 @@ import type { LinkProblem } from '#scenario/links/mangled-link.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import type { Attempt } from './grade.ts';
-import type { FileProblem, HandedIn, Submission } from './submissions.ts';
+import { type FileProblem, type HandedIn, type Submission, shortenName } from './submissions.ts';
 
 /** Turns what a student has handed in into attempts that can be graded. Nothing is run here. */
 
@@ -51,9 +52,18 @@ export async function* openSubmissions(
       );
       items.push({ handedIn, opened });
     }
-    all.push({ ...submission, items });
+    all.push({ ...submission, name: findSignedName(submission, items) ?? submission.name, items });
   }
   return all;
+}
+
+/** Returns the name that a student has typed into *Hand in*, unless a list or a platform gives one. */
+function findSignedName({ isNamedByPath }: Submission, items: OpenedSubmission['items']): string | null {
+  const programs = items.flatMap(({ opened }) =>
+    opened.ok && opened.value.attempt.kind === 'lab' ? opened.value.attempt.code : [],
+  );
+  const name = programs.map(readSignature).find((each) => each !== null);
+  return isNamedByPath && name !== undefined ? shortenName(name) : null;
 }
 
 /** Lists the attempts of a class in order. Their outcomes are found by their identity. */

@@ -1,5 +1,6 @@
 import { findHeader, findName } from './header.ts';
 import { cleanLinks, maskLinks, PLACEHOLDER } from './links-in-text.ts';
+import { mayBeName } from './names.ts';
 
 /** Reads the links that a class has handed in, from a text file or from CSV with any usual separator. */
 
@@ -22,6 +23,8 @@ export interface ClassList {
   readonly separator: string | null;
   /** The lines that are taken for a header, a title above it, or a comment. */
   readonly skippedLines: readonly number[];
+  /** Whether each link has the name above it, although a name also follows the last link. */
+  readonly isPairingDoubtful: boolean;
 }
 
 /** On a tie, the earlier one wins: a name or a date may contain a comma. */
@@ -63,20 +66,30 @@ export function parseClassList(text: string): ClassList {
     const name = findName(header ?? [], words) ?? label;
     rows.push({ line: record.line, label, name, cells, links: cleanLinks(links.slice(firstLink, linkCount)) });
   }
-  return { rows: header === null ? joinNamesAboveLinks(rows) : rows, header, separator, skippedLines };
+
+  const isPaired = header === null && hasNamesAboveLinks(rows);
+  const isPairingDoubtful = isPaired && mayHaveNamesBelowLinks(rows);
+  return { rows: isPaired ? joinNamesAboveLinks(rows) : rows, header, separator, skippedLines, isPairingDoubtful };
 }
 
-/** Reads a list in which every link stands alone, below its student's name. Any other list stays as it is. */
-function joinNamesAboveLinks(rows: readonly ClassRow[]): readonly ClassRow[] {
-  const isName = (row: ClassRow | undefined): boolean => row?.links.length === 0;
-  const isPaired = rows.every((row, index) => isName(row) || (row.label === '' && isName(rows[index - 1])));
+const isName = (row: ClassRow | undefined): boolean => row?.links.length === 0;
 
-  // If a name follows the last link as closely as names precede theirs, the names may as well stand below the links.
+/** Whether every link stands alone, below its student's name. A title above the first link is no such name. */
+function hasNamesAboveLinks(rows: readonly ClassRow[]): boolean {
+  const isPaired = rows.every((row, index) => isName(row) || (row.label === '' && isName(rows[index - 1])));
+  const aboveFirstLink = rows[rows.findIndex((row) => !isName(row)) - 1];
+  return isPaired && (!mayHaveNamesBelowLinks(rows) || mayBeName(aboveFirstLink?.label ?? ''));
+}
+
+/** Whether a name follows the last link as closely as names precede theirs. */
+function mayHaveNamesBelowLinks(rows: readonly ClassRow[]): boolean {
   const lastLink = rows.findLastIndex((row) => !isName(row));
   const [above, link, below] = [rows[lastLink - 1], rows[lastLink], rows[lastLink + 1]];
-  const isAmbiguous = above && link && below && below.line - link.line <= link.line - above.line;
-  if (!isPaired || isAmbiguous === true) return rows;
+  if (above === undefined || link === undefined || below === undefined) return false;
+  return below.line - link.line <= link.line - above.line;
+}
 
+function joinNamesAboveLinks(rows: readonly ClassRow[]): readonly ClassRow[] {
   return rows.flatMap((row, index) => {
     const next = rows[index + 1];
     if (!isName(row)) return [];

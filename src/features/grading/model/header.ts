@@ -47,6 +47,11 @@ export function findHeader(records: readonly (readonly string[])[]): number {
   return records.slice(0, firstPosition).findIndex(isHeader);
 }
 
+/** Returns the column that has the whole name, or -1. */
+export function findNameColumn(header: readonly string[]): number {
+  return header.some((cell) => FIRST_NAME.test(cell)) ? -1 : header.findIndex((cell) => FULL_NAME.test(cell));
+}
+
 /** Returns the name in a row, or else what identifies the student. Null if the header has no such column. */
 export function findName(header: readonly string[], cells: readonly string[]): string | null {
   const read = (heading: RegExp): string => cells[header.findIndex((cell) => heading.test(cell))] ?? '';

@@ -4,6 +4,9 @@ import { countSharedParts, splitPath } from './files.ts';
 
 const EXTENSION = /(?:\.raftlight)?\.\w{1,5}$/;
 
+/** A file name that says nothing about its student. */
+const ANONYMOUS_NAME = /^(?:(?:build-)?raft|main|solution|submission|homework)\./i;
+
 /** Returns a name for each path, built from the parts that distinguish it from the other paths. */
 export function nameByPath(paths: readonly string[]): string[] {
   const parts = paths.map(splitPath);
@@ -11,7 +14,14 @@ export function nameByPath(paths: readonly string[]): string[] {
   const sharedStart = countSharedParts(parts);
   const sharedEnd = reversedFiles.length > 1 ? countSharedParts(reversedFiles) : 0;
 
+  const anonymousCount = parts.filter((path) => ANONYMOUS_NAME.test(path.at(-1) ?? '')).length;
+
   return parts.map((path) => {
+    // One student's folder may be all that was chosen.
+    const [folder = '.', file = ''] = path.length > 1 ? path.slice(-2) : [];
+    const isOwnFolder = anonymousCount === 1 && sharedStart === path.length - 1 && !/^\.*$/.test(folder);
+    if (isOwnFolder && ANONYMOUS_NAME.test(file)) return folder.replace(/\.zip$/i, '');
+
     const end = Math.max(sharedStart + 1, path.length - (path.at(-1) === '' ? 1 : sharedEnd));
     // What follows a dot in a folder's name, as in `j.doe`, is no extension.
     return path
@@ -33,7 +43,7 @@ export function createAttachmentTest(works: readonly string[]): (path: string) =
   const folderCounts = countValues(works.map(getFolder));
 
   // If a work's name does not identify the student, its folder must.
-  const isAnonymous = (name: string): boolean => /^(?:build-)?raft\./.test(name) || nameCounts.get(name) !== 1;
+  const isAnonymous = (name: string): boolean => ANONYMOUS_NAME.test(name) || nameCounts.get(name) !== 1;
   const anonymousFolders = works.filter((path) => isAnonymous(getName(path))).map(getFolder);
   const studentFolders = new Set(anonymousFolders.filter((folder) => folderCounts.get(folder) === 1));
 

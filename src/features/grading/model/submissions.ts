@@ -8,6 +8,7 @@ import { type InputFile, isSystemFile, isZip, listArchive } from './files.ts';
 import { htmlToText } from './html-text.ts';
 import { GRADING_LIMITS } from './limits.ts';
 import { cleanLinks, maskLinks } from './links-in-text.ts';
+import { mayBeName } from './names.ts';
 import { findPastedProgram, hasProgram } from './pasted-program.ts';
 import { createAttachmentTest, nameByPath } from './plain-files.ts';
 import { type Owner, type Platform, parseReceipt, recognizeExport } from './platforms.ts';
@@ -32,6 +33,8 @@ export interface Submission {
   /** Null if the submission is a whole file. */
   readonly row: ListRow | null;
   readonly name: string;
+  /** Whether `name` is only that of its file, so that a name in the work itself is better. */
+  readonly isNamedByPath: boolean;
   /** The platform's ID of the student or group. Null outside an export. */
   readonly id: string | null;
   /** Empty for a row without a link. */
@@ -62,6 +65,8 @@ export interface ClassSubmissions {
   readonly doubtfulLists: readonly string[];
   /** The files that may be a list with a single link, and are read as one student's text. */
   readonly doubtfulTexts: readonly string[];
+  /** The lists whose links have the names above them, although the names may also stand below. */
+  readonly doubtfulPairings: readonly string[];
   /** The files that are skipped because they only accompany a student's work. */
   readonly attachments: readonly string[];
   readonly submissions: readonly Submission[];
@@ -116,6 +121,7 @@ export async function* readSubmissions(
   const guessedEncodings: ClassSubmissions['guessedEncodings'][number][] = [];
   const doubtfulLists: string[] = [];
   const doubtfulTexts: string[] = [];
+  const doubtfulPairings: string[] = [];
   const ofLists: Submission[] = [];
   const studentFiles: StudentFile[] = [];
 
@@ -150,7 +156,8 @@ export async function* readSubmissions(
     if (ofLists.length + list.rows.length > GRADING_LIMITS.rows) return fail({ kind: 'tooManyRows' });
 
     const isDoubtful = !isDeclaredList(path, list);
-    if (isDoubtful) doubtfulLists.push(path);
+    if (isDoubtful && countLinkRows(list) > 1) doubtfulLists.push(path);
+    if (list.isPairingDoubtful) doubtfulPairings.push(path);
     ofLists.push(...listRowSubmissions(path, list, at(pathNames, index), isDoubtful && !isOnlyFile));
     skipped.push(...list.skippedLines.map((line) => ({ file: path, line })));
   }
@@ -165,6 +172,7 @@ export async function* readSubmissions(
     canvasDoubt: findCanvasDoubt(recognized, isCanvas),
     doubtfulLists,
     doubtfulTexts,
+    doubtfulPairings,
     attachments: [...attachments].map(({ path }) => path),
     submissions,
     skipped,
@@ -267,7 +275,7 @@ function countLinkRows({ rows }: ClassList): number {
 
 /**
  * Decides by the file alone, so that it has the same rows whatever is graded with it. Links on several lines may be
- * several students'. A single link is in a list only if a header or the file's type says so.
+ * several students'. A single link is in a list if a header or the file's type says so, or if it has only names beside it.
  */
 function isListOfStudents(path: string, list: ClassList): boolean {
   const linkRowCount = countLinkRows(list);
@@ -275,7 +283,7 @@ function isListOfStudents(path: string, list: ClassList): boolean {
 
   // A mail may have "Link:" above its link.
   const hasHeader = list.header !== null && list.rows.some(({ label, links }) => label !== '' && links.length > 0);
-  return hasHeader || (hasWords(list) && TABLE_NAME.test(path));
+  return hasHeader || (hasWords(list) && TABLE_NAME.test(path)) || list.rows.every(({ label }) => mayBeName(label));
 }
 
 function isDeclaredList(path: string, { header }: ClassList): boolean {
@@ -319,6 +327,7 @@ function listRowSubmissions(file: string, list: ClassList, listName: string, sho
     file,
     row: { line, label, cells, header, separator, origin: showsOrigin && name !== '' ? listName : null },
     name: name === '' ? `${shortenName(listName)}:${line}` : shortenName(name.normalize('NFC')),
+    isNamedByPath: name === '',
     id: null,
     items: links.map((text) => ({ kind: 'link', file, text })),
   }));
@@ -346,7 +355,7 @@ function groupByOwner(files: readonly StudentFile[]): Submission[] {
     const name = shortenName(owner?.name ?? plainNames.get(first) ?? '');
     const handedIn = group.filter((file) => !isAddedByPlatform(file));
     const items = handedIn.length === 0 ? first.items : handedIn.flatMap((file) => file.items);
-    return { file: first.path, row: null, name, id: owner?.id ?? null, items };
+    return { file: first.path, row: null, name, isNamedByPath: owner === null, id: owner?.id ?? null, items };
   });
 }
 
@@ -355,7 +364,7 @@ function isAddedByPlatform({ owner, items }: StudentFile): boolean {
   return kind === 'emptyFolder' || (kind === 'unknownKind' && owner?.isReceipt === true);
 }
 
-function shortenName(name: string): string {
+export function shortenName(name: string): string {
   const characters = Array.from(name.slice(0, 2 * MAX_NAME_LENGTH + 1));
   return characters.length > MAX_NAME_LENGTH ? `${characters.slice(0, MAX_NAME_LENGTH - 1).join('')}…` : name;
 }

@@ -7,7 +7,7 @@ import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { startBackgroundJob } from '#scheduler/background-job.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
-import { pageState } from '#scheduler/page-lifetime.ts';
+import { getPageSignal, pageState } from '#scheduler/page-lifetime.ts';
 import { runJob } from '#scheduler/run-job.ts';
 import type { Outcomes } from '../describe/rows.ts';
 import { listAttempts, type OpenedSubmission, openSubmissions } from '../model/attempts.ts';
@@ -24,6 +24,8 @@ export interface ClassState {
   readonly inputs: readonly (ClassSubmissions & { readonly files: readonly InputFile[] })[];
   readonly submissions: readonly OpenedSubmission[];
   readonly outcomes: Outcomes;
+  /** Whether these grades have been saved as a file. */
+  readonly isSaved?: boolean;
 }
 
 interface GradingState {
@@ -97,6 +99,10 @@ export function cancelGrading(): void {
   gradingStore.setState(({ graded }) => ({ graded: graded && { ...graded, phase: 'cancelled' } }));
 }
 
+export function markGradesSaved(): void {
+  gradingStore.setState(({ graded }) => ({ graded: graded && { ...graded, isSaved: true } }));
+}
+
 export function clearGrades(): void {
   gradingStore.setState({ graded: null, problem: null, isCanvas: false });
 }
@@ -113,7 +119,8 @@ export function gradeRest(state: ClassState): void {
 
   const publish = (): void => {
     const isDone = outcomes.size === all.length;
-    gradingStore.setState({ graded: { ...state, phase: isDone ? 'done' : 'grading', outcomes: new Map(outcomes) } });
+    const phase = isDone ? 'done' : 'grading';
+    gradingStore.setState({ graded: { ...state, phase, outcomes: new Map(outcomes), isSaved: false } });
     if (isDone) restart('grading');
   };
 
@@ -133,6 +140,17 @@ export function gradeRest(state: ClassState): void {
     startWorker(remaining.filter((_, position) => position % workerCount === worker));
   publish();
 }
+
+function confirmLeaving(event: BeforeUnloadEvent): void {
+  event.preventDefault();
+}
+
+// The grades are in memory only, so the browser asks before it discards them.
+watchStore(gradingStore, () => {
+  const { graded } = gradingStore.getState();
+  if (graded === null || graded.isSaved === true) removeEventListener('beforeunload', confirmLeaving);
+  else addEventListener('beforeunload', confirmLeaving, { signal: getPageSignal() });
+});
 
 // Scores are always of the step that is shown as due.
 watchStore(assignmentStore, () => {

@@ -8,7 +8,7 @@ import { useFeatureTexts } from '#page/store/texts.ts';
 import { formatGradeBook } from '../describe/grade-book.ts';
 import { describeLayout, listInputNotes, listStepNotes } from '../describe/input.ts';
 import { createRowBuilder, formatStudent, type GradeRow, LAB_TASK } from '../describe/rows.ts';
-import { type ClassState, cancelGrading, clearGrades, gradeRest } from '../state/grading-store.ts';
+import { type ClassState, cancelGrading, clearGrades, gradeRest, markGradesSaved } from '../state/grading-store.ts';
 import { openWork } from '../state/open-work.ts';
 import { getGradingTexts } from '../texts/index.ts';
 
@@ -46,7 +46,10 @@ function Results({ state }: { readonly state: ClassState }) {
   }, [submissions, outcomes, dueStep, texts]);
   const rows = bySubmission.flat();
 
-  const download = (): void => downloadFile('grades.csv', formatGradeBook(rows, getCsvSeparator(), texts), 'text/csv');
+  const download = (): void => {
+    downloadFile('grades.csv', formatGradeBook(rows, getCsvSeparator(), texts), 'text/csv');
+    markGradesSaved();
+  };
   const notes = new Set([
     ...listStepNotes(submissions, dueStep, texts),
     ...inputs.flatMap((input) => [describeLayout(input, texts), ...listInputNotes(input, grading.tickCanvas, texts)]),

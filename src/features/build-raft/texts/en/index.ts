@@ -182,7 +182,8 @@ export const messages = {
     adopt: 'Continue with this code',
     noStep: (step: string, count: number) => `Build Raft has no step “${step}”. Its steps are 1 to ${count}.`,
     handingIn: {
-      about: 'Send the link or the file. Both contain the same program.',
+      name: 'Your name',
+      about: 'Send the link or the file. Both contain your program and the name that you type.',
       copied: 'The link to your program is copied.',
       hasError: (line: number) => `Your code has an error in line ${line}, so this is the last version that ran.`,
       hasBetter: (passed: number, count: number) => `An earlier version passes ${passed} of ${count}.`,

@@ -167,7 +167,8 @@ export const messages: typeof english = {
     adopt: '用这段代码继续',
     noStep: (step, count) => `“动手实现 Raft”没有“${step}”这一步，只有第 1 到 ${count} 步。`,
     handingIn: {
-      about: '请发送链接或文件，两者包含同一个程序。',
+      name: '您的姓名',
+      about: '请发送链接或文件，两者都包含您的程序和您填写的姓名。',
       copied: '已复制您的程序的链接。',
       hasError: (line) => `您的代码第 ${line} 行有错误，所以这里用的是最后一个能运行的版本。`,
       hasBetter: (passed, count) => `有一个较早的版本通过 ${passed} 步，共 ${count} 步。`,

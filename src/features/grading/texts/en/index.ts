@@ -67,6 +67,8 @@ export const messages = {
       }),
     doubtfulList: (file: string) =>
       `${file} has links on several lines, so each line has a row. They may all be one student’s.`,
+    doubtfulPairing: (file: string) =>
+      `In ${file}, each link got the name above it. If the names stand below the links, put each name and its link on one line.`,
     doubtfulTexts: (files: string) =>
       `A text with one link is read as one student’s work, and named after its file: ${files}. If it is a list, add the header “Name Link”.`,
     skippedAttachments: (files: string) => `Skipped beside a student’s work, with nothing to grade: ${files}`,

@@ -59,6 +59,8 @@ export const messages: typeof english = {
     notCanvas: '这些文件的名称不符合 Canvas 的格式，因此没有按 Canvas 导出读取。',
     otherStep: (steps, _count, due) => `所有链接都是在第 ${steps} 步生成的，但评分一直到第 ${due} 步。`,
     doubtfulList: (file) => `${file} 中有多行含有链接，因此每行单独列出。它们可能都属于同一位学生。`,
+    doubtfulPairing: (file) =>
+      `在 ${file} 中，每个链接都算作它上方那个姓名的。如果姓名写在链接下方，请把每个姓名和它的链接写在同一行。`,
     doubtfulTexts: (files) =>
       `只含一个链接的文本视为一位学生的作业，并以文件名命名：${files}。如果它是名单，请加上表头“Name Link”。`,
     skippedAttachments: (files) => `以下文件附在学生的作业旁，没有可评分的内容，已跳过：${files}`,
