@@ -13,6 +13,7 @@ import {
   listSettingCombinations,
   MAX_EXPERIMENT_RUNS,
   measureRuns,
+  parseRunCount,
   type SettingCombination,
   withoutScript,
 } from './model/experiment.ts';
@@ -103,7 +104,7 @@ export const experimentCliCommand: Subcommand = {
     const args = {
       measure: values.measure === undefined ? null : parseMeasure(values.measure),
       vary: values.vary === undefined ? null : parseVariedSettings(values.vary),
-      runs: values.runs === undefined ? null : parseRunCount(values.runs),
+      runs: values.runs === undefined ? null : parseRunsOption(values.runs),
       figure: DISSERTATION_FIGURE_NAMES.find((name) => file === `figure:${name}`) ?? null,
       csv,
       out,
@@ -150,8 +151,8 @@ function parseVariedSettings(written: readonly string[]): readonly VariedSetting
   return varied;
 }
 
-function parseRunCount(written: string): number {
-  const runs = Number(written.replaceAll(',', ''));
+function parseRunsOption(written: string): number {
+  const runs = parseRunCount(written);
   if (Number.isInteger(runs) && runs >= 1 && runs <= MAX_EXPERIMENT_RUNS) return runs;
   throw new UsageError(`--runs: expected a whole number from 1 to ${MAX_EXPERIMENT_RUNS}, found "${written}"`);
 }

@@ -147,3 +147,9 @@ export function getExperimentRunScenario(
   const actions = [{ at: usToMs(crash.atUs), do: 'crash', server: formatAddress(crash.server) }] as const;
   return { scenario: { ...scenario, actions }, atUs: crash.atUs };
 }
+
+/** Parses a whole number, which may have separators between its thousands. Returns NaN for anything else. */
+export function parseRunCount(written: string): number {
+  const text = written.normalize('NFKC').trim();
+  return /^(?:\d+|[1-9]\d{0,2}(?:[\s.,]\d{3})+)$/.test(text) ? Number(text.replace(/\D/g, '')) : Number.NaN;
+}

@@ -50,15 +50,20 @@ export function startExperiment(experiment: Experiment): void {
   );
 }
 
-function storeResults(results: PackedMeasurements): void {
+export function storeResults(results: PackedMeasurements): void {
   const { now } = experimentStore.getState();
   if (now?.state !== 'running') return;
+
+  let { done } = now;
   for (let at = 0; at < results.length; at += 3) {
     const [combinationIndex = 0, run = 0, number = 0] = results.subarray(at, at + 3);
     const own = now.numbers[combinationIndex];
-    if (own !== undefined) own[run] = number;
+    // If a worker fails, its job starts again and repeats its runs.
+    if (own === undefined || !Number.isNaN(own[run])) continue;
+    own[run] = number;
+    done++;
   }
-  const done = now.done + results.length / 3;
+
   const isComplete = done >= now.numbers.length * now.experiment.runs;
   if (isComplete) stopWorkers();
   experimentStore.setState({ now: { ...now, done, state: isComplete ? 'complete' : 'running' } });

@@ -4,7 +4,7 @@ import { SWITCH_NAMES, SWITCHES, type Switch } from '#raft/switches.ts';
 import { encodeStartLink } from '#scenario/links/link.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { deflateCompression } from '#scheduler/compression.ts';
-import type { Experiment } from '../model/experiment.ts';
+import { type Experiment, parseRunCount } from '../model/experiment.ts';
 import { DISSERTATION_FIGURE_NAMES, DISSERTATION_FIGURES, type DissertationFigureName } from '../model/figures.ts';
 import { EXPERIMENT_MEASURE_NAMES, type ExperimentMeasureName, getDefaultVariedSettings } from '../model/measures.ts';
 import {
@@ -178,6 +178,5 @@ export function buildExperimentFromForm(form: ExperimentFormState, currentScenar
 
 /** Parses the number of runs. Returns NaN if it is invalid. */
 export function parseFormRunCount({ runs }: ExperimentFormState): number {
-  const text = runs.normalize('NFKC').replace(/[\s.,]/g, '');
-  return /^\d+$/.test(text) ? Number(text) : Number.NaN;
+  return parseRunCount(runs);
 }
