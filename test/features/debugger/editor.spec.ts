@@ -209,3 +209,15 @@ test('a link carries the chosen columns', { tag: '@fresh' }, async ({ page, cont
   await recipient.locator('.foot-end .legend-button').click();
   await expect(recipient.getByRole('checkbox', { name: 'lastApplied' })).toBeChecked();
 });
+
+test('Show me keeps an edited line in sight if the wrong step is far from it', async ({ page }) => {
+  const code = 'matchIndex[peer] = log.lastIndex';
+  const program = editCode({ 'lead.match': code });
+  await openProgram(page, program);
+  await getButton(page, words.showMe).click();
+
+  const line = program.split('\n').findIndex((row) => row.includes(code)) + 1;
+  await expect(page.locator('.program-fault')).toBeInViewport();
+  await getButton(page, editing.editedLine(line, code)).click();
+  await expect(page.locator('.cm-line', { hasText: code })).toBeInViewport();
+});

@@ -30,6 +30,7 @@ import {
 import { isRunning } from './follow-program.ts';
 import { ProgramTools } from './program-tools.tsx';
 import { listProvidedNames, type ProvidedNames } from './provided-names.ts';
+import type { RowMarks } from './run-marks.ts';
 import { setRunMarks } from './run-marks.ts';
 import { useRunMarks } from './use-run-marks.ts';
 
@@ -115,7 +116,38 @@ function RunInEditor({ view }: { readonly view: EditorView }) {
       view.dispatch({ effects: EditorView.scrollIntoView(view.state.doc.line(keyRow).from, { y: 'center' }) });
   });
 
-  return unplacedFault !== undefined && <p className="program-fault">{unplacedFault}</p>;
+  return (
+    <>
+      {unplacedFault !== undefined && <p className="program-fault">{unplacedFault}</p>}
+      {text !== null && keyRow !== undefined && <DistantEdit view={view} text={text} marks={marks} keyRow={keyRow} />}
+    </>
+  );
+}
+
+/** The editor centres the key row, and shows at least this many rows on each side of it. */
+const ROWS_IN_SIGHT = 5;
+
+interface DistantEditProps {
+  readonly view: EditorView;
+  readonly text: string;
+  readonly marks: readonly RowMarks[];
+  readonly keyRow: number;
+}
+
+/** Repeats the edited line below the text, if a wrong step that it caused is in another part of the program. */
+function DistantEdit({ view, text, marks, keyRow }: DistantEditProps) {
+  const { editing } = useFeatureTexts(getListingTexts).listing;
+  const rows = marks.filter(({ attributes = {} }) => 'data-changed' in attributes).map(({ row }) => row);
+  const isFault = marks.some(({ below }) => below?.kind === 'fault');
+  const [row] = rows;
+  if (row === undefined || !isFault || rows.some((each) => Math.abs(each - keyRow) <= ROWS_IN_SIGHT)) return null;
+
+  const code = text.split('\n')[row - 1]?.trim() ?? '';
+  return (
+    <div className="program-problem">
+      <Button onClick={() => moveCaret(view, { line: row, column: 1 })}>{editing.editedLine(row, code)}</Button>
+    </div>
+  );
 }
 
 interface ProblemProps {

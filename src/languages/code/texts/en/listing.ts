@@ -492,6 +492,7 @@ export const listing = {
     keptLine: (sentence: string) => `In Raft: ${sentence}`,
     firstDifference: (step: number) => `First difference: event ${step}`,
     noDifference: (step: number) => `No difference in this run, checked up to event ${step}.`,
+    editedLine: (line: number, code: string) => `The edit is in line ${line}: ${code}`,
     atLine: (line: number, problem: string) => `Line ${line}: ${problem}`,
     isNeeded: 'Other lines use this one, so the code cannot run without it. Remove those first.',
     hasGaps: 'You cannot edit the code of this run.',

@@ -458,6 +458,7 @@ const listing: typeof english = {
     keptLine: (sentence) => `在 Raft 中：${sentence}`,
     firstDifference: (step) => `第一处不同：事件 ${step}`,
     noDifference: (step) => `本次运行没有不同（已检查到事件 ${step}）。`,
+    editedLine: (line, code) => `修改处在第 ${line} 行：${code}`,
     atLine: (line, problem) => `第 ${line} 行：${problem}`,
     isNeeded: '其他行用到了这一行，没有它代码无法运行。请先删除那些行。',
     hasGaps: '本次运行的代码不能编辑。',
