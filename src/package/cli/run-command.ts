@@ -50,7 +50,7 @@ import { type CliIo, ExitCode, extendWithProgress, printResult, showRunProgress 
 import { DEFAULT_UNTIL_US } from './link-argument.ts';
 import { openRecorders } from './recorders.ts';
 import { findScriptLimit, formatScript, listPlayedLines, playedLineToJson, printOtherVerdicts } from './script.ts';
-import { formatClusterState } from './state.ts';
+import { formatClusterOutline, formatClusterState } from './state.ts';
 import { getFileArgument, parseArguments, parseTimeOption, type Subcommand, UsageError } from './subcommand.ts';
 import { formatUncheckedAnswers } from './unchecked-answers.ts';
 import { formatViolation } from './violations.ts';
@@ -178,6 +178,11 @@ async function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): Pr
     ...findUnreachedMoments(scenario, { atUs: run.nowUs, steps: run.step }, io),
   };
 
+  let stateLines: string[] = [];
+  if (args.state) stateLines = args.json ? [] : formatState(scenario, world, io);
+  // A script's own lines say how it ended.
+  else if (played === undefined) stateLines = formatOutline(scenario, world, found);
+
   const output = args.json
     ? JSON.stringify(
         { ...buildJsonReport(scenario, world, found), ...undone, script: lines?.map(playedLineToJson) },
@@ -188,7 +193,7 @@ async function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): Pr
         [
           played === undefined ? (scenario.title ?? []) : formatScript(played.script, played.lines),
           formatUnfinished(undone),
-          formatReport(scenario, world, found, args.state ? formatState(scenario, world, io) : []),
+          formatReport(scenario, world, found, stateLines),
         ].flat(),
       );
   printResult(output, [args.trace, args.shiviz], io);
@@ -211,6 +216,12 @@ function formatState(scenario: Scenario, world: World, io: CliIo): string[] {
   // A timeline has a size limit. Beyond it, only the clients' side is known.
   const requests = timeline.steps === world.step ? listRequestOutcomes(timeline, world.step) : listCalls(world);
   return formatClusterState(scenario, world, requests);
+}
+
+/** Formats the servers in brief, and says so if there is no violation to list below them. */
+function formatOutline(scenario: Scenario, world: World, { violations, codeFailures }: RunFindings): string[] {
+  const isSafe = violations.length + codeFailures.length === 0;
+  return [...formatClusterOutline(scenario, world), ...(isSafe ? ['No safety rule was violated.'] : [])];
 }
 
 function isRefused(lines: readonly DescribedLine[] = []): boolean {

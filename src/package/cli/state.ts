@@ -50,6 +50,19 @@ export function formatClusterState(
   return [...hosts, title, ...messages];
 }
 
+/** The most entries of a log that the outline shows. */
+const MAX_OUTLINED_ENTRIES = 5;
+
+/** Formats one line for each Raft server, with its role, its term and the end of its log. */
+export function formatClusterOutline(scenario: Scenario, world: World): string[] {
+  return world.hosts.flatMap((host) => {
+    if (host.state.kind !== 'server') return [];
+    const { raft } = host.state;
+    const head = headLine(scenario, host, raft.role);
+    return `${head}, term ${raft.currentTerm}, commitIndex ${raft.commitIndex}, log ${logText(raft, MAX_OUTLINED_ENTRIES)}`;
+  });
+}
+
 function headLine(scenario: Scenario, { address, up, paused }: ClusterHost, role: string): string {
   const name = formatAddress(address);
   const label = getHostLabel(scenario, address);
@@ -119,12 +132,13 @@ function durableText({ currentTerm, votedFor }: Durable): string {
   return `currentTerm ${currentTerm}, votedFor ${formatAddressOrNull(votedFor) ?? 'none'}`;
 }
 
-/** Formats a log. `1:1 set x 3` is the entry at index 1 with term 1. */
-function logText({ log }: Durable): string {
+/** Formats a log, or its last entries. `1:1 set x 3` is the entry at index 1 with term 1. */
+function logText({ log }: Durable, maxEntries = Infinity): string {
   const entries = log
     .toArray()
     .map(({ term, command }, offset) => `${log.baseIndex + offset + 1}:${term} ${formatCommand(command)}`);
-  return entries.length === 0 ? '(empty)' : entries.join(' | ');
+  if (entries.length === 0) return '(empty)';
+  return (entries.length > maxEntries ? ['…', ...entries.slice(-maxEntries)] : entries).join(' | ');
 }
 
 function roleLines(server: Server): string[] {

@@ -175,7 +175,7 @@ describe('the action decide with a rule', () => {
     const { exit, output } = await runCliInMemory('run a --steps 5 --strict', {
       a: { actions: [tell('S1', rule, answer)] },
     });
-    expect([exit, output]).toEqual([5, expect.stringMatching(new RegExp(`^NOT DONE .*${reason}.*\\nseed`))]);
+    expect([exit, output]).toEqual([5, expect.stringMatching(new RegExp(`^NOT DONE .*${reason}.*\\nS1 `))]);
   });
 
   it('is named by run if it changes no decision', async () => {

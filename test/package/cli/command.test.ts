@@ -49,7 +49,7 @@ describe('run', () => {
 
   it('prints the seed and the state hash, the same every time', async () => {
     const first = await runCliInMemory('run a.json --until 500ms', { 'a.json': scenario });
-    expect(first.output).toMatch(/^seed 5, step \d+, \d+\.\d{3} ms, stateHash [0-9a-f]{16}\n$/);
+    expect(first.output).toMatch(/\nseed 5, step \d+, \d+\.\d{3} ms, stateHash [0-9a-f]{16}\n$/);
     expect(first.exit).toBe(0);
     expect((await runCliInMemory('run a.json --until 500ms', { 'a.json': scenario })).output).toBe(first.output);
     expect((await runCliInMemory('run a.json --until 0.5sec', { 'a.json': scenario })).output).toBe(first.output);
@@ -297,7 +297,7 @@ describe('a scenario with stops', () => {
     const { output } = await runCliInMemory('run a.json --until 1s', {
       'a.json': { ...files['a.json'], title: 'Mine' },
     });
-    expect(output).toMatch(/^Mine\nNOT DONE .*\nNOT REACHED .*\nseed /);
+    expect(output).toMatch(/^Mine\nNOT DONE .*\nNOT REACHED .*\nS1 /);
   });
 
   it('fails on those problems only with --strict', async () => {

@@ -86,3 +86,11 @@ describe('a run whose requests have too many orders to try', () => {
     expect(JSON.parse(output)).toMatchObject({ violations: [], uncheckedAnswers: [expect.any(Number)] });
   });
 });
+
+it('says who leads, what the logs hold and whether the run was safe', async () => {
+  const { output } = await runCliInMemory('run #/run?servers=3&do=set-x-1@400ms,crash-S3@600ms --until 700ms');
+
+  expect(output).toMatch(/^S\d leader, term 1, commitIndex 1, log 1:1 set x 1$/m);
+  expect(output).toMatch(/^S3 down, term 1, /m);
+  expect(output).toContain('No safety rule was violated.');
+});
