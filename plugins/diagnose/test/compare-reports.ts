@@ -208,7 +208,7 @@ function isCauseConfirmed(
     case 'ended':
       return isMissing(before, (fault) => isProcessExit(fault) && isSameEnd(fault, cause.kind));
     case 'challenged':
-      return cause.peer === null || hasStartedElection(cause.peer, fromUs, truth);
+      return hasStartedElection(cause.peer, fromUs, truth);
     default:
       return gaps.some((gap) => gap.before === before && isSameCause(cause, gap.cause));
   }

@@ -142,15 +142,12 @@ function findLoggedExit(
       !isEventType(event, 'stopped', 'ran'),
   );
 
-  // A stop on a whole second probably has a journald timestamp, which lacks the fraction. A peer that saw the
-  // connection close within that second gives a more precise time.
   const closed = sliceByTime(mentions, stop.us, stop.us + SHUTDOWN_GRACE_US).find(showsPeerExit);
-  const isCloseExact = closed !== undefined && stop.us % US_PER_SECOND === 0 && closed.us <= stop.us + US_PER_SECOND;
 
   const mayBeBack = hasRun || back !== start || (!start && !serverEvidence.missing.noGapsNear(stop.us, stop.us));
   const kind = ordered ? 'stopped' : how.why === 'diskFull' ? how.why : 'failed';
   const times = {
-    ...(boundUndatedExit(stop, lines, next, serverEvidence) ?? { fromUs: (isCloseExact ? closed : stop).us }),
+    ...(boundUndatedExit(stop, lines, next, serverEvidence) ?? { fromUs: refineStopUs(stop, closed) }),
     ...(ordered && { exitedUs: closed?.us ?? stop.us + SHUTDOWN_GRACE_US }),
     toUs: back?.us ?? null,
     ...(back === undefined && { lastSignUs: Math.max(stop.us, mentions.findLast(showsPeerExit)?.us ?? 0) }),
@@ -165,6 +162,11 @@ function findLoggedExit(
     evidence: toUniqueLineLocations(stop, reasonLine, back),
   } as const;
   return hasRun || back !== start ? { ...fault, isEndUnknown: true } : fault;
+}
+
+/** A stop on a whole second probably has a journald timestamp. A connection that closed in that second is more precise. */
+function refineStopUs({ us }: ClusterLogEvent, closed: ClusterLogEvent | undefined): number {
+  return closed !== undefined && us % US_PER_SECOND === 0 && closed.us <= us + US_PER_SECOND ? closed.us : us;
 }
 
 /** A starting process logs the start of its Raft within this time of its first line. */

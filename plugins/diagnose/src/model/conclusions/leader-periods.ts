@@ -140,11 +140,7 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
     )
       continue;
     const [last] = findItemsAroundTime(sorted, event.us - 1);
-    const lately = sliceByTime(logs.get(leader) ?? [], event.us - getMaxFollowerWaitUs(evidence), event.us);
-    const stop = lately.findLast((own) => isEventType(own, 'stopped', 'started'));
-    const stopUs = isEventType(stop, 'stopped') ? stop.us - 1 : Infinity;
-    const electedUs = Math.min(stopUs, event.us - getMinTimeInOfficeUs(event, evidence));
-    const fromUs = Math.max((last?.fromUs ?? -Infinity) + 1, electedUs);
+    const fromUs = Math.max((last?.fromUs ?? -Infinity) + 1, findLatestElectionUs(event, leader, evidence));
     const ledUs = isEventType(event, 'leaderKnown') ? fromUs : fromUs - getMaxFollowerWaitUs(evidence);
     sorted.splice(sorted.findLastIndex((period) => period.fromUs < fromUs) + 1, 0, {
       ...createPeriod(event, leader, null, fromUs),
@@ -273,6 +269,16 @@ function backdateBeforeFirstLeader(line: ClusterLogEvent, first: LoggedLeaderPer
     first.leader !== getImpliedLeader(line) &&
     line.us - first.fromUs < MIN_ELECTION_GAP_US;
   return isEarlier ? { ...line, us: Math.min(line.us, first.fromUs - 1) } : line;
+}
+
+/** Returns by when the leader that a line implies had been elected: before its stop, if that was just now. */
+function findLatestElectionUs(event: ClusterLogEvent, leader: ServerKey, evidence: LogEvidence): number {
+  const lately = sliceByTime(evidence.logs.get(leader) ?? [], event.us - getMaxFollowerWaitUs(evidence), event.us);
+  const stop = lately.findLast((own) => isEventType(own, 'stopped', 'started'));
+  return Math.min(
+    isEventType(stop, 'stopped') ? stop.us - 1 : Infinity,
+    event.us - getMinTimeInOfficeUs(event, evidence),
+  );
 }
 
 /** Returns for how long the leader that a line implies had at least been elected when the line was written. */
