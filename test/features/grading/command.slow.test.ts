@@ -45,7 +45,8 @@ it('takes a name from Hand in, unless a list gives one', async () => {
   const files = { 'raft.py': signed, 'mail.txt': `Hello,\n${link}`, 'class.csv': `Name,Link\nAda,${link}\n,${link}` };
 
   const { output } = await runCliInMemory('check class.csv raft.py mail.txt --step 1 --json', files);
-  expect(JSON.parse(output).rows).toMatchObject(['Ada', '李华', '李华', '李华'].map((name) => ({ name, score: 1 })));
+  const rows = ['Ada', '李华', '李华', '李华'].map((name) => ({ name, score: 1 }));
+  expect(JSON.parse(output)).toMatchObject({ rows });
 });
 
 it('saves the names of a list and of loose files in one column', async () => {

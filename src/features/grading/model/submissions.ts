@@ -119,9 +119,8 @@ export async function* readSubmissions(
 
   const skipped: SkippedInput[] = listed.value.filter(isSystemFile).map(({ path }) => ({ file: path, line: null }));
   const guessedEncodings: ClassSubmissions['guessedEncodings'][number][] = [];
-  const doubtfulLists: string[] = [];
+  const lists = new Map<string, ClassList>();
   const doubtfulTexts: string[] = [];
-  const doubtfulPairings: string[] = [];
   const ofLists: Submission[] = [];
   const studentFiles: StudentFile[] = [];
 
@@ -155,10 +154,8 @@ export async function* readSubmissions(
     }
     if (ofLists.length + list.rows.length > GRADING_LIMITS.rows) return fail({ kind: 'tooManyRows' });
 
-    const isDoubtful = !isDeclaredList(path, list);
-    if (isDoubtful && countLinkRows(list) > 1) doubtfulLists.push(path);
-    if (list.isPairingDoubtful) doubtfulPairings.push(path);
-    ofLists.push(...listRowSubmissions(path, list, at(pathNames, index), isDoubtful && !isOnlyFile));
+    lists.set(path, list);
+    ofLists.push(...listRowSubmissions(path, list, at(pathNames, index), !isDeclaredList(path, list) && !isOnlyFile));
     skipped.push(...list.skippedLines.map((line) => ({ file: path, line })));
   }
 
@@ -166,13 +163,16 @@ export async function* readSubmissions(
   const submissions = [...ofLists, ...groupByOwner(studentFiles.filter((file) => !attachments.has(file)))];
   if (submissions.length > GRADING_LIMITS.rows) return fail({ kind: 'tooManyRows' });
 
+  const findLists = (test: (path: string, list: ClassList) => boolean): string[] =>
+    [...lists].filter(([path, list]) => test(path, list)).map(([path]) => path);
+
   return ok({
     layout: platform ?? (studentFiles.length === 0 ? 'list' : 'files'),
     isAmbiguous: isAmbiguous && files.length > 1,
     canvasDoubt: findCanvasDoubt(recognized, isCanvas),
-    doubtfulLists,
+    doubtfulLists: findLists((path, list) => !isDeclaredList(path, list) && countLinkRows(list) > 1),
     doubtfulTexts,
-    doubtfulPairings,
+    doubtfulPairings: findLists((_, list) => list.isPairingDoubtful),
     attachments: [...attachments].map(({ path }) => path),
     submissions,
     skipped,
