@@ -6,6 +6,7 @@ import { findDraft } from '#features/debugger/code/editing/edit-store.ts';
 import { EXERCISE_PROGRAM_ID, findProgram } from '#features/debugger/code/editing/programs.ts';
 import { listCourseSteps } from '#features/learn/course.ts';
 import { isStepDone, listAnswerResults } from '#features/learn/step-result.ts';
+import { editFormerLecture } from '#features/lecture/editor/lectures.ts';
 import { listOwnLectures, toLecture } from '#features/lecture/saved-lectures.ts';
 import { labRulesFoundByUser } from '#features/practise/state/found-rules.ts';
 import { getRuleEditor } from '#features/rules/state/editor-store.ts';
@@ -16,13 +17,13 @@ import { openItem } from '#page/scene/playlist.ts';
 import { serializeTab } from '#page/sharing/history-entry.ts';
 import { pickShareDrafts } from '#page/store/place.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
-import { savedPrograms, savedScenes, savedScripts } from '#page/store/saved-work.ts';
+import { savedNotes, savedPlaylists, savedPrograms, savedScenes, savedScripts } from '#page/store/saved-work.ts';
 import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { persistedPanes } from '#page/store/view/pane-choice.ts';
 import { persistedPreferences } from '#page/store/view/preferences.ts';
 import { takeWayBack } from '#page/store/ways-back.ts';
 import { app, playUntilPaused } from '../page/page.tsx';
-import { listTexts } from '../page/saved-work.ts';
+import { addPiece, listTexts } from '../page/saved-work.ts';
 import { Tab } from '../page/tab.ts';
 import { startTestPage } from '../page/test-page.ts';
 import STORED_BY_0_6 from './records/4b3821f9-storage.json' with { type: 'json' };
@@ -35,6 +36,8 @@ import TAB_OF_0_15 from './records/0760ba453-tab-storage.json' with { type: 'jso
 import STORED_BY_0_12 from './records/6831a7f1-storage.json' with { type: 'json' };
 import TAB_OF_0_12 from './records/6831a7f1-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_8 from './records/d8c7f5af-storage.json' with { type: 'json' };
+import STORED_BY_0_16 from './records/e521e76a1-storage.json' with { type: 'json' };
+import TAB_OF_0_16 from './records/e521e76a1-tab-storage.json' with { type: 'json' };
 import STORED_BY_0_14 from './records/f09974880-storage.json' with { type: 'json' };
 import TABS_OF_0_14 from './records/f09974880-tab-storage.json' with { type: 'json' };
 import TAB_OF_0_10 from './records/fa0a7893-tab-storage.json' with { type: 'json' };
@@ -253,4 +256,42 @@ it('keeps a received note and the draft of a reply when a tab of version 0.15.0 
 
   expect(app().notes.map(({ text }) => text)).toEqual(['Is k=7 safe here?']);
   expect(JSON.stringify(pickShareDrafts(app()))).toMatch(/Half a reply.*My title/);
+});
+
+describe('the storage of version 0.16.0', () => {
+  beforeEach(() => fillStorage(STORED_BY_0_16));
+
+  it('opens whole, and keeps each piece’s ID when the list is written', () => {
+    expect(listTexts(savedScripts)).toEqual(JSON.parse(STORED_BY_0_16.scripts));
+    expect(listOwnLectures().map(({ title, entries }) => [title, entries.length])).toEqual([
+      ['Week 2', 0],
+      ['Week 1', 1],
+    ]);
+
+    const lists = { scenes: savedScenes, unsentNotes: savedNotes, formerPlaylists: savedPlaylists };
+    for (const [name, list] of Object.entries(lists)) {
+      const pieces = list.get();
+      expect(pieces).toMatchObject(JSON.parse(STORED_BY_0_16[name as keyof typeof lists]) as object[]);
+      addPiece(list, 'new');
+      expect(list.get().slice(1)).toEqual(pieces);
+    }
+  });
+
+  it('opens a removed slide as a lecture', async () => {
+    await editFormerLecture(savedPlaylists.get()[0]?.text ?? '');
+    expect(app().source).toMatchObject({ slide: { title: 'Removed slide' } });
+  });
+
+  it('lists what a tab of that version saves afterwards', () => {
+    addPiece(savedNotes, 'From the new tab');
+    // It keeps the members of other pieces, and writes its own without an ID.
+    const stored = JSON.parse(localStorage.getItem('raftlight.unsentNotes') ?? '') as object[];
+    fillStorage({ unsentNotes: JSON.stringify([{ text: 'From the old tab', title: '', savedAtMs: 2e12 }, ...stored]) });
+    expect(listTexts(savedNotes)).toEqual(['From the old tab', 'From the new tab', 'Why S2?']);
+  });
+
+  it('keeps the draft of a tab that reloads into this version', async () => {
+    await reloadTabOfRelease(TAB_OF_0_16);
+    expect([app().scenario.seed, app().noteDrafts.map(({ text }) => text)]).toEqual([3, ['Why S2?']]);
+  });
 });

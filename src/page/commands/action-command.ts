@@ -1,5 +1,5 @@
 import { lazyModule } from '#base/lazy-module.ts';
-import type { ClusterAction } from '#engine/cluster/types.ts';
+import { type ClusterAction, isTimeOutOrder } from '#engine/cluster/types.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { getTexts } from '#texts/index.ts';
 import { getLayout } from '../layout/use-layout.ts';
@@ -42,7 +42,9 @@ function joinRun(actions: readonly ClusterAction[]): void {
   changeRunAtCursor(() => appStore.getState().applyActions(...actions));
 
   const state = appStore.getState();
-  const isCommand = actions.some((action) => action.do === 'tell' && isClient(action.address));
+  const isCommand = actions.some(
+    (action) => action.do === 'tell' && isClient(action.address) && !isTimeOutOrder(action.order),
+  );
   // A task and a scene's what-if have a button of their own for playing on.
   const hasPlayButton = state.source.kind === 'task' || findOriginalSceneBranch(state) !== null;
   if (!isCommand || state.playing || hasPlayButton || getLayout(state).isDebugging) return;

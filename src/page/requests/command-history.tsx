@@ -122,7 +122,11 @@ export function CommandHistoryView({ history }: { readonly history: ExplainedHis
       </p>
       {(showsAll ? allRows : decidingRows).map((row) => (
         <HistoryLink key={row.step} step={row.step} role="link">
-          {row.decision === undefined ? describeCommandRow(row, context) : <b>▼ {describeCommandRow(row, context)}</b>}
+          {row.decision === undefined ? (
+            describeCommandRow(row, context)
+          ) : (
+            <strong>▼ {describeCommandRow(row, context)}</strong>
+          )}
         </HistoryLink>
       ))}
       <div className="history-actions">
