@@ -120,7 +120,8 @@ export function editShareDraft(change: Partial<Pick<Place, 'noteDrafts' | 'title
 }
 
 export function clearCommandDraft(): void {
-  appStore.setState({ commandDraft: null });
+  // Every update of the store runs all selectors, and most commands are sent without a draft.
+  if (appStore.getState().commandDraft !== null) appStore.setState({ commandDraft: null });
 }
 
 /** The name of a view field that a feature adds. Only those fields are optional. */
