@@ -194,7 +194,7 @@ it.each([
   ['late.txt', `${LINK}\n${LINK}`, ['late:1: link', 'late:2: link']],
   ['late.txt', `Bo ${LINK}\nCy ${LINK}`, ['Bo: link', 'Cy: link']],
   ['one.txt', `Ann ${LINK}`, ['Ann: link']],
-  ['one.txt', `Ann Lee\n${LINK}`, ['Ann Lee: link']],
+  ['one.txt', `Ann Best\n${LINK}`, ['Ann Best: link']],
   ['late.txt', `Name Link\nBo ${LINK}\nCy`, ['Bo: link', 'Cy: ']],
   ['late.csv', `Name,Link\nBo,${LINK}\n,${LINK}`, ['Bo: link', 'late:3: link']],
 ])('gives %s with %j the same rows alone, in a folder and in a ZIP', async (path, text, rows) => {

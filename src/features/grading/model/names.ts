@@ -3,7 +3,7 @@
 /** The words of greetings, titles and sentences about the homework. */
 const COMMON_WORD = new RegExp(
   `^(?:${[
-    'hi|hello|hey|dear|thanks?|regards|best|cheers|please|see|here|this|is|my|the|for|done',
+    'hi|hello|hey|dear|thanks?|regards|cheers|please|see|here|this|is|my|the|for|done',
     'links?|url|solutions?|answers?|submissions?|homework|hw|assignment|lab|task|step|raft|raftlight',
     'hallo|mein|meine|abgabe|lösung|bonjour|mon|voici|lien|hola|enlace',
   ].join('|')})\\d*$|作业|链接|老师|你好|您好|我的|谢谢`,
