@@ -20,7 +20,7 @@ export const PAUSE_AND_DESELECT = { playing: false, selection: null } as const;
  * Why the place changes. With `sync`, it catches up with work that has changed elsewhere: in another tab, or in the other
  * window of a presentation.
  */
-export type Cause = 'edit' | 'undo' | 'navigation' | 'sync';
+type Cause = 'edit' | 'undo' | 'navigation' | 'sync';
 
 export type PlaceChange = {
   readonly cause: Cause;

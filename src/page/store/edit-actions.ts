@@ -50,7 +50,7 @@ export function createEditActions(store: AppStoreApi) {
       applyPlaceChange(store, { place: opened, isNew: true, cause: 'navigation', history: 'push' });
     },
     restartRun: () => editDocument(store, toRestartedRun(store, captureDocument(store)), 'push', PAUSE_AND_DESELECT),
-    reviseRun: (revise, history = 'push', overrides = undefined) => {
+    reviseRun: (revise, history = 'push', overrides = {}) => {
       const now = captureDocument(store);
       const state = store.getState();
       const before = continuesUndoStep(state, history) ? state.undoStack.at(-1)?.place : undefined;

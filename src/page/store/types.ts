@@ -295,7 +295,7 @@ export interface AppActions {
   readonly reviseRun: (
     revise: (before: RunDocument, now: RunDocument) => RunDocument,
     history?: History,
-    overrides?: { readonly firstVisit: false },
+    overrides?: { readonly firstVisit?: false },
   ) => void;
   /** Changes the notes or the moment's title as one undo step. */
   readonly editRemarks: (change: Partial<Pick<RunDocument, 'notes' | 'sharedMoment'>>) => void;

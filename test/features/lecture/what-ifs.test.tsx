@@ -267,7 +267,7 @@ it('marks a what-if whose stop is outside the range, and offers it last until th
   expect(screen.queryByText(author.stopLost)).toBeNull();
 });
 
-it.each([
+it.each<[string, () => unknown]>([
   ['its item is removed', () => removeEntry(savedEntry().key, '')],
   ['its lecture is deleted', () => deleteLecture(saved())],
 ])('keeps a waiting what-if in "Your work" when %s, and it still waits once that is opened', async (_, remove) => {

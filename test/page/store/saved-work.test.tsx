@@ -1,4 +1,4 @@
-import { act, fireEvent, render, screen } from '@testing-library/react';
+import { fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { editScript, openText } from '#languages/script/page/editing.ts';
@@ -88,7 +88,7 @@ it('keeps a draft while the browser refuses the clipboard', async () => {
 
   const copy = await screen.findByRole('button', { name: en.dialogs.share.copy });
   await expect.poll(() => copy).toBeEnabled();
-  await act(async () => fireEvent.click(copy));
+  await userEvent.click(copy);
   expect(refuse).toHaveBeenCalled();
   expect([listTexts(savedNotes), app().noteDrafts.length, app().notes]).toEqual([['Why?'], 1, []]);
 });
