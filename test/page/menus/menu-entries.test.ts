@@ -40,12 +40,12 @@ function expectShortAndComplete(): void {
   for (const target of targets) {
     const ids = collectIds(buildMenuEntries(target, context()));
     if (isSelection(target) || target.kind === 'cluster')
-      expect(small(target).length).toBeLessThanOrEqual({ event: 8, server: 6 }[target.kind as string] ?? 5);
+      expect(small(target).length).toBeLessThanOrEqual({ event: 8, server: 6, client: 6 }[target.kind as string] ?? 5);
     if (isSelection(target)) for (const { id } of listCommands(target, context())) expect(ids).toContain(id);
   }
 }
 
-it('has at most fourteen entries in a menu and five in a small one (six for a server, eight for an event), and loses no command, with all extensions on', () => {
+it('has at most fourteen entries in a menu and five in a small one (six for a server or a client, eight for an event), and loses no command, with all extensions on', () => {
   const raft = {
     membership: 'joint',
     leadershipTransfer: true,

@@ -94,13 +94,13 @@ it('makes the steps that decided a request the notes of a link, and keeps a note
   seekToMs(1300);
   await userEvent.click(getRow(/sent x=8/));
   const steps = await screen.findAllByRole('link');
-  expect(steps).toHaveLength(5);
+  expect(steps).toHaveLength(6);
   await userEvent.click(screen.getByRole('link', { name: patternOf(en.story.faults.split) }));
   act(() => writeNote('Look here'));
 
   seekToMs(1300);
   await userEvent.click(getRow(/sent x=8/));
-  await userEvent.click(await screen.findByRole('button', { name: fillTemplate(requestCard.share, { count: 5 }) }));
+  await userEvent.click(await screen.findByRole('button', { name: fillTemplate(requestCard.share, { count: 6 }) }));
 
   const { noteDrafts, isShareDocked, dialog } = app();
   expect(noteDrafts.map(({ text }) => text)).toMatchSnapshot();

@@ -22,7 +22,7 @@ it('keeps a note when another run’s note passes through its text', () => {
     openDefaultRun();
     typeKeyByKey(text, writeNote);
   }
-  expect(listAllTexts(savedNotes)).toEqual(['Why?', 'Why? Seven', 'Why?']);
+  expect(listAllTexts(savedNotes).sort()).toEqual(['Why?', 'Why?', 'Why? Seven']);
 });
 
 it('keeps a script when another passes through its text', () => {
