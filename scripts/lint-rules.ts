@@ -37,6 +37,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   uqr: ['page'],
   gifenc: ['features/export'],
   marked: ['features/article', 'page/shell'],
+  'marked-cjk-friendly': ['page/shell'],
   mediabunny: ['features/export'],
   '@fontsource': ['page'],
   '@fontsource-variable': ['page'],

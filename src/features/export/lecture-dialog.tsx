@@ -373,9 +373,12 @@ function buildSlideHtml({ text, markdown }: Slide): string {
 function toHtml(node: SlideNode): string {
   if (typeof node === 'string') return escapeHtml(node);
 
-  const { tag, start, children } = node;
+  const { tag, attributes = {}, children } = node;
+  if (tag === 'br') return '<br>';
+
   const inner = children.map(toHtml).join('');
-  const opening = start === undefined ? tag : `${tag} start="${start}"`;
+  const pairs = Object.entries(attributes).map(([name, value]) => `${name}="${escapeHtml(String(value))}"`);
+  const opening = [tag, ...pairs].join(' ');
   return `<${opening}>${tag === 'p' ? inner.trimEnd().replaceAll('\n', '<br>') : inner}</${tag}>`;
 }
 

@@ -1,10 +1,13 @@
+type BlockTag = 'p' | 'pre' | 'h3' | 'ul' | 'ol' | 'li';
+type TableTag = 'table' | 'thead' | 'tbody' | 'tr' | 'th' | 'td';
+type InlineTag = 'strong' | 'em' | 'code' | 'a' | 'br';
+
 /** The content of a slide. What the author has typed is only ever a string in it, and never a tag. */
 export type SlideNode =
   | string
   | {
-      readonly tag: 'p' | 'pre' | 'h3' | 'ul' | 'ol' | 'li' | 'strong' | 'em' | 'code';
-      /** The number of a numbered list's first item. */
-      readonly start?: number;
+      readonly tag: BlockTag | TableTag | InlineTag;
+      readonly attributes?: Readonly<Record<string, string | number>>;
       readonly children: readonly SlideNode[];
     };
 

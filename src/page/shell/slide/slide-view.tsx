@@ -80,9 +80,9 @@ function useSlideContent({ text, markdown }: Slide): readonly SlideNode[] {
 
 function renderNode(node: SlideNode): ReactNode {
   if (typeof node === 'string') return node;
-  const { tag, start, children } = node;
+  const { tag, attributes, children } = node;
   const className = tag === 'p' || tag === 'pre' ? 'slide-block' : undefined;
-  return createElement(tag, { className, start }, ...children.map(renderNode));
+  return createElement(tag, { className, ...attributes }, ...children.map(renderNode));
 }
 
 export function SlideText({ slide }: { readonly slide: Slide }) {
