@@ -15,7 +15,7 @@ import { currentTimeline } from '../store/selectors.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState, RunCursor } from '../store/types.ts';
 import { playNextEvent, playStep } from './played-step.ts';
-import { findForkStep } from './what-if-changes.ts';
+import { countUnchangedSteps } from './what-if-changes.ts';
 import { findHeldMessage, findLatestArrivalUs, findNextArrival } from './withheld-messages.ts';
 
 interface ForwardMove {
@@ -96,7 +96,7 @@ export function rewindWhatIf(): boolean {
   // A detour has a past of its own.
   const isDetour = listLineage(state).some((branch) => branch.isDetour);
   const isBeforeFork =
-    original !== null && (target.step <= findForkStep(state, original) || target.atUs < original.cursor.atUs);
+    original !== null && (target.step <= countUnchangedSteps(state, original) || target.atUs < original.cursor.atUs);
   if (isDetour ? step === 0 : isBeforeFork) return false;
 
   goToAdjacentRow(-1);

@@ -72,16 +72,15 @@ export function listOwnActions(state: AppState, original: Branch): AppliedAction
 export function getUnchangedRun(state: AppState, original: Branch): Timeline {
   const { timeline } = getCurrentBranch(state);
   const own = listOwnActions(state, original);
-  const forkStep = findForkStep(state, original);
-  const releases = listScriptReleases(original.timeline.spec, timeline.worldAt(forkStep));
-  const unchangedSteps = forkStep + releases.length;
+  const unchangedSteps = countUnchangedSteps(state, original);
+  const releaseCount = unchangedSteps - findForkStep(state, original);
 
   const hasOnlyActed = listForks(state, original).every(([{ setup }]) => setup === undefined);
   if (!hasOnlyActed || own[0]?.step !== unchangedSteps + 1) return original.timeline;
 
   const ownActions = new Set(own.map(({ action }) => action));
   const others = timeline.spec.actions.filter(({ action }) => !ownActions.has(action));
-  const keepsLaterActions = others.length >= original.timeline.spec.actions.length + releases.length;
+  const keepsLaterActions = others.length >= original.timeline.spec.actions.length + releaseCount;
   return keepsLaterActions ? original.timeline : timeline.branchWithActionList(unchangedSteps, others);
 }
 
@@ -131,6 +130,13 @@ function findMessageOfStep(timeline: Timeline, step: number): WireMessage | unde
 /** Returns the step after which the current run has left its original. */
 export function findForkStep(state: AppState, original: Branch): number {
   return listForks(state, original)[0]?.[0].forkStep ?? 0;
+}
+
+/** Counts the steps before the user's first change. Leaving a script first restarts the timers that it had frozen. */
+export function countUnchangedSteps(state: AppState, original: Branch): number {
+  const forkStep = findForkStep(state, original);
+  const world = getCurrentBranch(state).timeline.worldAt(forkStep);
+  return forkStep + listScriptReleases(original.timeline.spec, world).length;
 }
 
 /** Returns the line above a what-if's headline: what the user has changed up to the cursor, and whether that is Raft. */

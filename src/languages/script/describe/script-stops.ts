@@ -217,12 +217,13 @@ function createQuestionStop(played: DescribedLine, parts: LineParts, texts: Scri
   const withInstruction = (asked: string): string =>
     form.key?.kind === 'index' ? fillTemplate(texts.scriptTexts.stops.chooseLastSafe, { question: asked }) : asked;
 
-  // Only the line says what exactly is asked, so it stays above the author's words.
+  // The line stays above the author's words, unless they ask its question themselves.
   const unsaidAction = action === question ? '' : action;
+  const unaskedQuestion = /[?？]$/.test(said) ? '' : question;
   return {
     afterStep: played.lastStep,
     line: played.line,
-    text: toText(said === '' ? unsaidAction : question),
+    text: toText(said === '' ? unsaidAction : unaskedQuestion),
     question: toText(withInstruction(said || question)),
     because: toText(played.verdict),
     parts: { ...parts, question: withInstruction(question) },

@@ -26,7 +26,7 @@ import { appStore } from '#page/store/store.ts';
 import { createSceneTextLocalizer } from '#page/store/texts.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { DEMONSTRATIONS } from '#scenario/library/demonstrations.ts';
-import { openRun } from '../../../page/page.tsx';
+import { applyActions, openRun } from '../../../page/page.tsx';
 import { startTestPage } from '../../../page/test-page.ts';
 
 const { getState } = appStore;
@@ -86,6 +86,23 @@ it('takes one press for a step and two for a question, also where several share 
   const headlines = pressToEnd();
   expect(headlines).toMatchSnapshot();
   expect([press(-1), press(-1), press(-1)]).toEqual([headlines.at(-2), headlines.at(-4), headlines.at(-6)]);
+});
+
+it.each([
+  ['S5 has no entry. Will it win?', ''],
+  ['S5 没有条目。它能当选吗？', ''],
+  ['S5 has no entry.', 'Can S5 win? | '],
+])('asks once with “%s”', (said, above) => {
+  present(`servers: 5\nS1 wins\nsay: ${said}\ncan S5 win?`);
+  const [, asked] = [press(1), press(1)];
+  expect(asked).toBe(`question | ${above}${said}`);
+});
+
+it('returns from a what-if to its stop, past the timers that leaving the script has restarted', () => {
+  present('S1 wins\nS1 commits x=1\nS2 crashes');
+  const [, stop] = [press(1), press(1)];
+  applyActions({ do: 'crash', server: 1 });
+  expect(press(-1)).toBe(stop);
 });
 
 it('gives each question the key of its own line, and each note its stop', () => {
