@@ -18,7 +18,7 @@ export const randomQuestions = {
   },
   safeIndex: {
     title: 'Which entries can this server safely apply?',
-    text: '{leader} has just been elected in term {term}. All servers have restarted, so none of them knows which entries are committed.',
+    text: '{leader} is the leader of term {term}. No server knows yet which entries are committed.',
     question: 'What is the last index on {leader} that can never be replaced, whatever happens next?',
     because:
       'A majority has the entries up to index {answer}, and will not vote for a server without them. But {candidate} can win the next election, and then replace {leader}’s entries from index {next} on.',

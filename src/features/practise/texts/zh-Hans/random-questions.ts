@@ -14,7 +14,7 @@ export const randomQuestions = {
   },
   safeIndex: {
     title: '这台服务器最多可以安全地应用到哪个条目？',
-    text: '{leader}刚刚在任期{term}当选。所有服务器都重启过，所以没有一台知道哪些条目已提交。',
+    text: '{leader}是任期{term}的领导者。还没有服务器知道哪些条目已提交。',
     question: '无论接下来发生什么，{leader}上永远不会被替换的最后一个索引是哪个？',
     because:
       '到索引{answer}为止的条目在多数派上，多数派不会投票给缺少这些条目的服务器。但是{candidate}可以赢得下一次选举，然后替换{leader}从索引{next}起的条目。',
