@@ -13,7 +13,7 @@ import {
   toOwnItem,
 } from '#features/lecture/editor/lectures.ts';
 import LibraryDialog from '#features/lecture/editor/library-dialog.tsx';
-import { goToStop, openSceneEditor } from '#features/lecture/editor/scene-edits.ts';
+import { addStopAtCursor, goToStop, openSceneEditor } from '#features/lecture/editor/scene-edits.ts';
 import { NewLectureButton } from '#features/lecture/new-lecture-button.tsx';
 import { findSavedLecture, listOwnLectures, toLecture, updateLecture } from '#features/lecture/saved-lectures.ts';
 import { author } from '#features/lecture/texts/en/author.ts';
@@ -30,7 +30,8 @@ import { capturePlace, changePlace } from '#page/store/store.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { formatPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
-import { app, renderRoute, replaceFieldText } from '../../page/page.tsx';
+import { getStops } from '#scenario/types.ts';
+import { app, renderRoute, replaceFieldText, seekToMs } from '../../page/page.tsx';
 import { click, renderEditor, saved, savedItems, scene, settle, writeFromOtherTab } from './lectures.tsx';
 
 const field = (name: string) => screen.getByRole('textbox', { name });
@@ -267,6 +268,22 @@ it('saves a script as it is edited, and typing into its stops edits its narratio
   expect([title, script?.text]).toEqual(['Mine too', '# Mine too\nS1 wins\nsay: Now it fails\nnote: Wait\nS1 crashes']);
   expect(field(author.text)).toHaveValue('Now it fails');
   expect(parsePlaylistFile(formatPlaylistFile(toLecture(saved()))).ok).toBe(true);
+});
+
+it('hides no earlier reply from a question about a waiting read, and lets the author choose what is hidden', async () => {
+  const actions = [
+    { at: 500, do: 'submit', client: 'C1', command: 'set x 2' },
+    { at: 900, do: 'submit', client: 'C1', command: 'get x' },
+  ] as const;
+  await renderEditor([toOwnItem({ raftlight: 1, servers: 3, raft: { reads: 'local' }, actions })]);
+  for (const atMs of [501, 901]) {
+    act(() => seekToMs(atMs));
+    act(() => addStopAtCursor(true));
+  }
+  expect(getStops(app().scenario).map(({ focus }) => focus?.hides)).toEqual([undefined, 'nothing']);
+
+  fireEvent.change(at(screen.getAllByLabelText(author.hides.label), 0), { target: { value: 'votedFor' } });
+  expect(savedItems()[0]?.own?.scenario.beats?.map(({ focus }) => focus?.hides)).toEqual(['votedFor', 'nothing']);
 });
 
 describe('a slide', () => {

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import type { RunStop } from '#analysis/questions/answer.ts';
 import { omit } from '#base/omit.ts';
 import { Button } from '#page/controls/button.tsx';
-import { CheckboxField } from '#page/controls/fields.tsx';
+import { CheckboxField, SelectField } from '#page/controls/fields.tsx';
 import { ValidationErrorList } from '#page/controls/modal-dialog.tsx';
 import { PopoverMenu } from '#page/controls/popover-menu.tsx';
 import { scrollIntoSight } from '#page/input/scrolling.ts';
@@ -46,6 +46,7 @@ import {
   moveStopToCursor,
   returnToScene,
   revealAtCursor,
+  setHiddenValues,
   toggleQuestion,
   writeSceneTitle,
 } from './scene-edits.ts';
@@ -323,6 +324,7 @@ function StopActions({ stop, index }: Pick<StopProps, 'stop' | 'index'>) {
           {author.revealHere}
         </Button>
       )}
+      {asks && <HiddenValuesField stop={stop} index={storedIndex} />}
       {stop.reveal !== undefined && (
         <Button onClick={() => changeStop(storedIndex, omit(stop, 'reveal'))}>{author.removeReveal}</Button>
       )}
@@ -336,6 +338,20 @@ function StopActions({ stop, index }: Pick<StopProps, 'stop' | 'index'>) {
       )}
       <Button onClick={() => deleteStop(storedIndex)}>{author.remove}</Button>
     </>
+  );
+}
+
+const HIDDEN_VALUES = ['commitment', 'logs', 'votedFor', 'nothing'] as const;
+
+function HiddenValuesField({ stop, index }: Pick<StopProps, 'stop' | 'index'>) {
+  const { author } = useFeatureTexts(getLectureTexts);
+  return (
+    <SelectField
+      label={author.hides.label}
+      value={stop.focus?.hides ?? 'commitment'}
+      options={HIDDEN_VALUES.map((value) => ({ value, label: author.hides[value] }))}
+      onChange={(value) => setHiddenValues(stop, index, value as (typeof HIDDEN_VALUES)[number])}
+    />
   );
 }
 

@@ -2,6 +2,7 @@ import { validateScene } from '#analysis/questions/check.ts';
 import { omit } from '#base/omit.ts';
 import { usToMs } from '#base/time.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
+import type { World } from '#engine/cluster/types.ts';
 import { toggleDebugger } from '#page/layout/panes.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { openTool } from '#page/scene/tools.ts';
@@ -9,6 +10,7 @@ import { findForkStep } from '#page/scene/what-if-changes.ts';
 import { withScriptRuntime } from '#page/script/open.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { findOriginalSceneBranch, getCurrentRun, isSceneDraft, listLineage } from '#page/store/current-run.ts';
+import { getWorldAtCursor } from '#page/store/hooks.ts';
 import { beginNavigation } from '#page/store/navigation.ts';
 import { getRunStops, getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { getStopId, keepStopId } from '#page/store/scene/stop-ids.ts';
@@ -25,6 +27,7 @@ import { formatScenarioProblem } from '#scenario/problem.ts';
 import { loadProtocol } from '#scenario/protocols.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { type FocusJson, getStops, type Scenario, type StopJson, type TriggerJson } from '#scenario/types.ts';
+import { compareBySending, listWaitingCalls } from '#story/commands/calls.ts';
 import { describeSceneProblem } from '#texts/describe/query-problems.ts';
 import { StopFinder } from '#timeline/stop-finder.ts';
 import { Timeline } from '#timeline/timeline.ts';
@@ -39,7 +42,13 @@ import { hasInvalidInput } from './unfinished-inputs.ts';
 /** The actions of the editor on the open scene. They change its stops, never its run. */
 
 export const BLANK_TEXT = { en: '' } as const;
-const BLANK_QUESTION = { question: BLANK_TEXT, choices: [BLANK_TEXT, BLANK_TEXT] } as const;
+
+/** Gives a stop a blank question. One about a waiting read needs what the clients were told before, so it hides nothing. */
+function withBlankQuestion(stop: StopJson, world: World): StopJson {
+  const asking = { ...stop, question: BLANK_TEXT, choices: [BLANK_TEXT, BLANK_TEXT] };
+  const newest = listWaitingCalls(world).sort(compareBySending).at(-1);
+  return newest?.operation.kind === 'get' ? { ...asking, focus: { hides: 'nothing', ...stop.focus } } : asking;
+}
 
 /** Shows the editor: for the item of a lecture whose run is being changed, or else for the open run as a scene of its own. */
 export function openSceneEditor(tool: 'sceneEditor' | 'stopEditor' = 'sceneEditor'): void {
@@ -130,7 +139,8 @@ export function addStopAtCursor(asks: boolean): void {
   const here = getStopAtCursor(state);
   const index = here !== null && stops.includes(here) ? stops.indexOf(here) : stops.length;
   const stop: StopJson = stops[index] ?? { ...getCursorPosition(), text: BLANK_TEXT };
-  const edited = asks && stop.question === undefined ? keepStopId({ ...stop, ...BLANK_QUESTION }, stop) : stop;
+  const getsQuestion = asks && stop.question === undefined;
+  const edited = getsQuestion ? keepStopId(withBlankQuestion(stop, getWorldAtCursor(state)), stop) : stop;
   const sorted = sortStops(currentTimeline(state), [...listSenderStops(state), ...stops.toSpliced(index, 1, edited)]);
   if (edited !== stops[index] && !changeShownScenario({ stops: sorted })) return;
 
@@ -190,8 +200,14 @@ export function revealAtCursor(stop: StopJson, index: number): void {
 
 export function toggleQuestion(stop: StopJson, index: number): void {
   const plain = omit(stop, 'question', 'choices', 'answer', 'tap', 'reveal', 'because', 'answerFocus');
-  changeStop(index, stop.question === undefined ? { ...stop, ...BLANK_QUESTION } : plain);
   seekToStop(toRunStopIndex(appStore.getState(), index));
+  const world = getWorldAtCursor(appStore.getState());
+  changeStop(index, stop.question === undefined ? withBlankQuestion(stop, world) : plain);
+}
+
+/** Sets what the picture hides while a stop's question is open. */
+export function setHiddenValues(stop: StopJson, index: number, hides: NonNullable<FocusJson['hides']>): void {
+  changeStop(index, { ...stop, focus: { ...stop.focus, hides } });
 }
 
 /** Makes a stop highlight the server, the client or the entry that is selected in the picture, or else nothing. */

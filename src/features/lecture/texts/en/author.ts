@@ -51,6 +51,13 @@ export const author = {
   revealAtOnce:
     'The answer appears after the class has guessed. To let the run play first, move forward in it, and use the stop’s menu.',
   revealAt: (place: string) => `The answer is revealed ${place}.`,
+  hides: {
+    label: 'Hide',
+    commitment: 'Commits and replies',
+    logs: 'Commits, replies and logs',
+    votedFor: 'Votes',
+    nothing: 'Only what happens next',
+  },
   lightSelected: 'Highlight what is selected',
   at: (ms: number) => `at ${ms} ms`,
   after: (step: number) => `after event ${step}`,
@@ -149,7 +156,7 @@ export const author = {
     text: 'Text of the slide',
     example: '- A bullet with **emphasis**\n\n```\ncurrentTerm += 1\n```',
     about: {
-      markdown: 'Markdown: - for a bullet, **bold**, *italic*, and ``` around code.',
+      markdown: 'Markdown: - for a bullet, **bold**, *italic*, ``` around code, | tables | and [links](https://…).',
       text: 'Plain text. Start a line with a space to set it as code.',
     },
     tooLong:

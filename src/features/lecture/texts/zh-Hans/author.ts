@@ -52,6 +52,13 @@ export const author: typeof english = {
   removeReveal: '在这一站揭晓',
   revealAtOnce: '全班猜过之后，答案才会揭晓。若要先播放一段，请让运行继续，再使用这一站的菜单。',
   revealAt: (place) => normalizeCjkSpacing(`揭晓于${place}`),
+  hides: {
+    label: '隐藏',
+    commitment: '提交情况和回复',
+    logs: '提交情况、回复和日志',
+    votedFor: '投票',
+    nothing: '只隐藏后续结果',
+  },
   lightSelected: '照亮选中的',
   at: (ms) => `${ms} ms`,
   after: (step) => `事件 ${step} 之后`,
@@ -150,7 +157,7 @@ export const author: typeof english = {
     text: '幻灯片正文',
     example: '- 一个带**强调**的要点\n\n```\ncurrentTerm += 1\n```',
     about: {
-      markdown: 'Markdown：用 - 写要点，**粗体**，*斜体*，代码前后各加 ```。',
+      markdown: 'Markdown：用 - 写要点，**粗体**，*斜体*，代码前后各加 ```，还可以写 | 表格 | 和 [链接](https://…)。',
       text: '纯文本。以空格开头的行显示为代码。',
     },
     tooLong: '这张幻灯片太长，投影时看不清。每行代码请少于 55 个字符，整张少于 15 行。',
