@@ -22,7 +22,7 @@ it('has bullets, numbers, emphasis and code', async () => {
 it('has tables, whose cells have emphasis and keep their alignment', async () => {
   const slide = await renderMarkdown('| Role | Votes |\n|---|--:|\n| **Leader** | 3 |');
   const cells = [...slide.querySelectorAll<HTMLElement>('thead th, tbody td')];
-  expect(cells.map(({ innerHTML, dataset }) => [innerHTML, dataset.align])).toEqual([
+  expect(cells.map(({ innerHTML, dataset }) => [innerHTML, dataset['align']])).toEqual([
     ['Role', 'left'],
     ['Votes', 'right'],
     ['<strong>Leader</strong>', 'left'],

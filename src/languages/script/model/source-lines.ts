@@ -18,7 +18,8 @@ export interface NarrationLine {
 export const NARRATION_LINES = {
   say: {
     examples: ['say: Now the leader fails.'],
-    meaning: 'Replaces the headline of the next line. At the end, or before another `say:`, it is a stop of its own.',
+    meaning:
+      'Replaces the headline of the next line. A question stays above it, unless the text ends in a question mark. At the end, or before another `say:`, it is a stop of its own.',
   },
   note: { examples: ['note: Ask who would vote for whom.'], meaning: "Shown in the speaker's view at the next stop." },
 } as const;
