@@ -54,9 +54,14 @@ const FOLD_RULES: readonly FoldRule[] = [
   { reason: 'retries', matches: isRetry, select: ({ length }) => [0, length] },
 ];
 
-/** Folds repetition. A row with a deviation or a violation is never folded. */
+/** Folds repetition. A row with a deviation or a violation is never folded, nor the answer that a stale read has missed. */
 export function foldRepetition(rows: readonly StoryRow[]): (StoryRow | StoryFold)[] {
-  return applyFoldRules(rows, FOLD_RULES);
+  const violations = rows.flatMap(({ steps }) => steps.flatMap((step) => step.violations));
+  const missedSteps = new Set(violations.map(({ otherStep }) => otherStep));
+  const isMissed = ({ steps }: StoryRow): boolean => steps.some(({ step }) => missedSteps.has(step));
+  return splitIntoStretches(rows, isMissed).flatMap(([matches, stretch]) =>
+    matches ? stretch : applyFoldRules(stretch, FOLD_RULES),
+  );
 }
 
 /** Folds the rows that do not concern a subject, and repetition among the others. */

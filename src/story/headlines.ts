@@ -8,7 +8,7 @@ import { listScriptLines } from '#timeline/source-map.ts';
 import { findSteeringCommand } from '#timeline/steering.ts';
 import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { getImportance, Importance } from './facts/importance.ts';
+import { findLeadingFact, getImportance, Importance } from './facts/importance.ts';
 import { getContentKey } from './facts/merge.ts';
 import { findMainFact } from './facts/row-facts.ts';
 import { isIdleRepeat } from './facts/selection.ts';
@@ -50,11 +50,14 @@ function listStepCandidates(step: StoryStep, row: StoryRow, timeline: Timeline):
   if (isIdleRepeat(step)) return [];
   const facts = listStepFacts(step, timeline).filter(({ kind }) => kind === 'tooFewCopies' || isSignificant(step));
   const outcomes = facts.filter((fact) => getImportance(fact) >= Importance.outcome);
-  const candidates = outcomes.map((fact): Candidate => ({ fact, row, urgency: 'outcome' }));
+  const lead = findLeadingFact(outcomes);
+  // What the handler did before it cannot be told after it.
+  const told = outcomes.slice(lead === undefined ? 0 : outcomes.indexOf(lead));
+  const candidates = told.map((fact): Candidate => ({ fact, row, urgency: 'outcome' }));
   const routine = facts.findLast(isRoutineHeadline);
 
   if (isUserAction(step)) {
-    const fact = outcomes[0] ?? routine ?? facts.at(-1) ?? listPlainFacts(step)[0];
+    const fact = lead ?? routine ?? facts.at(-1) ?? listPlainFacts(step)[0];
     return fact === undefined ? [] : [{ fact, row, urgency: 'action' }, ...candidates.slice(1)];
   }
   if (candidates.length > 0) return candidates;
@@ -62,6 +65,11 @@ function listStepCandidates(step: StoryStep, row: StoryRow, timeline: Timeline):
   const mustBeTold = isWrongStep(step) || step.transit?.isByUser === true;
   const fact = mustBeTold ? (facts.at(-1) ?? listPlainFacts(step)[0]) : routine;
   return fact === undefined ? [] : [{ fact, row, urgency: mustBeTold ? 'outcome' : 'routine' }];
+}
+
+/** Returns the step-down that a weightier fact of the same step stands for. */
+export function findStepDown(fact: StoryFact, timeline: Timeline): StoryFact | undefined {
+  return listStepFacts(fact.steps[0], timeline).find((other) => other.kind === 'stepsDown' && other !== fact);
 }
 
 function isRoutineHeadline(fact: StoryFact): boolean {
@@ -161,8 +169,10 @@ function listBlockHeadlines(timeline: Timeline, block: number, lastStep: number)
     }
 
     const topic = cacheTopic(fact, [], () => getTopic(fact));
-    // What a former leader loses is told after it has stepped down, even if a follower has lost it first.
-    const endsLeadership = fact.kind === 'erases' && headlines.at(-1)?.fact.kind === 'stepsDown';
+    // What a former leader loses is told even if a follower has lost it first.
+    const endsLeadership =
+      fact.kind === 'erases' &&
+      (headlines.at(-1)?.fact.kind === 'stepsDown' || findStepDown(fact, timeline) !== undefined);
     const isNewDifference = fact.steps[0].differsFromEngine && fact.steps[0].difference !== null;
     const isRepetition =
       topics.has(topic) &&

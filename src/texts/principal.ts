@@ -1,9 +1,9 @@
 import type { Fact, FactType, TraceEvent } from '#engine/cluster/types.ts';
+import { getEventConsequence } from '#story/consequence.ts';
 
-/** Event types from most to least significant for describing a step. Unlisted types come last, in trace order. */
+/** Decides among events of equal consequence. Unlisted types come last, in trace order. */
 const EVENT_PRIORITY: readonly FactType[] = [
   'Did',
-  'CodeFailed',
   'EditedByHand',
   'EditRefused',
   'SnapshotInstalled',
@@ -72,17 +72,19 @@ function isSideIssue(fact: Fact): boolean {
 }
 
 function getRank({ fact }: TraceEvent, appends: boolean): number {
-  if (appends && isSideIssue(fact)) return EVENT_PRIORITY.length;
-  // Becoming leader outranks the vote that caused it.
-  if (fact.type === 'RoleChanged' && fact.to === 'leader') return -1;
   const index = EVENT_PRIORITY.indexOf(fact.type);
-  return index < 0 ? EVENT_PRIORITY.length : index;
+  return index < 0 || (appends && isSideIssue(fact)) ? EVENT_PRIORITY.length : index;
 }
 
 /** Returns the most significant event of a step, which is used to describe the step. Null if there are no events. */
 export function pickPrincipalEvent(events: readonly TraceEvent[]): TraceEvent | null {
   const appends = events.some(({ fact }) => fact.type === 'EntriesAppended');
-  let best: TraceEvent | null = null;
-  for (const event of events) if (best === null || getRank(event, appends) < getRank(best, appends)) best = event;
-  return best;
+  const [first, ...others] = events;
+  if (first === undefined) return null;
+
+  const outranks = (event: TraceEvent, best: TraceEvent): boolean => {
+    const lead = getEventConsequence(event.fact) - getEventConsequence(best.fact);
+    return lead === 0 ? getRank(event, appends) < getRank(best, appends) : lead > 0;
+  };
+  return others.reduce((best, event) => (outranks(event, best) ? event : best), first);
 }

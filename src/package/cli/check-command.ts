@@ -12,6 +12,7 @@ import { formatScenario } from '#scenario/format.ts';
 import { scheduledActionToJson } from '#scenario/json/action-json.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 import { getHostLabel, type Scenario } from '#scenario/types.ts';
+import { sortViolations } from '#story/consequence.ts';
 import { type CodeFailure, formatCodeFailure, listCodeFailures } from './code-failures.ts';
 import { CODE_OPTION_HELP } from './code-option.ts';
 import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from './io.ts';
@@ -213,7 +214,7 @@ function runWithoutFaults(spec: ClusterSpec, seed: number, io: CliIo): SeedOutco
 
 function failureText({ seed, violations, healing, codeFailure }: SeedOutcome, scenario: Scenario): string {
   const name = (address: number): string => getHostLabel(scenario, address);
-  const lines = violations.map((violation) => `  ${formatViolation(violation, name)}`);
+  const lines = sortViolations(violations).map((violation) => `  ${formatViolation(violation, name)}`);
   if (codeFailure !== undefined) lines.push(`  ${formatCodeFailure(codeFailure, scenario)}`);
   if (!healing.ok) lines.push(`  NO PROGRESS ${stuckText(healing)}`);
   return joinLines([`seed ${seed}`, ...lines]);

@@ -34,6 +34,7 @@ import { getHostLabel, getStops, isSmallProtocol, type Scenario } from '#scenari
 import type { ClientCall } from '#story/commands/calls.ts';
 import { type AllowedHarms, listAllowedHarms } from '#story/commands/harms.ts';
 import { listCalls, listRequestOutcomes } from '#story/commands/outcome.ts';
+import { sortViolations } from '#story/consequence.ts';
 import { describeEvent } from '#texts/describe/events/events.ts';
 import { describeRepeatedCommand, describeViolationDetails } from '#texts/describe/violations.ts';
 import { en as texts } from '#texts/en/index.ts';
@@ -333,7 +334,7 @@ function formatReport(
   if (shown.length === 0 && interventions.length > 0) lines.push('NOT RAFT: a line with "anyway" overrules Raft');
 
   for (const line of stateLines) lines.push(line);
-  for (const violation of violations) lines.push(formatViolation(violation, name));
+  for (const violation of sortViolations(violations)) lines.push(formatViolation(violation, name));
   for (const failure of codeFailures) lines.push(formatCodeFailure(failure, scenario));
   if (uncheckedAnswers.length > 0) lines.push(formatUncheckedAnswers(uncheckedAnswers));
 

@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { omit } from '#base/omit.ts';
 import type { LinkNote } from '#scenario/links/link-screen.ts';
+import { findMatchingPreset } from '#scenario/presets.ts';
 import { describeSettingChanges } from '../dialogs/setting-changes.ts';
 import { useReceivedChanges } from '../headline/received-changes.tsx';
 import { useLayout } from '../layout/use-layout.ts';
@@ -35,7 +36,7 @@ function LineWithChanges({ original, ...props }: Props & { readonly original: Br
 
 /** Returns the words that say which run this is. They stand only where the notes enter it. */
 function useRunIntroduction({ index, runs }: Props, changes: string | null): string {
-  const { texts } = useTextContext();
+  const { texts, localize } = useTextContext();
   const scenario = useAppState((state) => state.scenario);
   const { id, name, parent } = useAppState(getCurrentBranch);
   if (changes !== null) return texts.reader.changed(changes);
@@ -46,7 +47,12 @@ function useRunIntroduction({ index, runs }: Props, changes: string | null): str
   }
 
   const { received } = texts.branches;
-  const unusual = describeSettingChanges(omit(scenario, 'raft', 'network'), scenario, texts);
+  const preset = findMatchingPreset(scenario.raft);
+  const basic = omit(scenario, 'raft', 'network');
+  const hasPreset = preset !== null && preset !== findMatchingPreset(undefined);
+  const unusual = hasPreset
+    ? [localize(preset.title), ...describeSettingChanges({ ...basic, raft: preset.raft }, scenario, texts)]
+    : describeSettingChanges(basic, scenario, texts);
   return unusual.length === 0 ? '' : received.settings(received.list(unusual, 0));
 }
 

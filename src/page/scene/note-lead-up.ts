@@ -3,7 +3,8 @@ import { formatCommandLabel } from '#engine/cluster/command-text.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { WORD } from '#picture/layout/mentions.ts';
 import type { LinkNote } from '#scenario/links/link-screen.ts';
-import { getImportance, Importance } from '#story/facts/importance.ts';
+import { Consequence } from '#story/consequence.ts';
+import { compareFacts, getConsequence } from '#story/facts/importance.ts';
 import { listLeadUpFacts } from '#story/lead-up.ts';
 import { describeHeadline } from '#texts/describe/story/headline.ts';
 import type { TextContext } from '#texts/types.ts';
@@ -11,9 +12,6 @@ import type { Timeline } from '#timeline/timeline.ts';
 
 /** Tells in a few of the story's sentences what has led to a note. */
 
-/** What a fact gains by naming a command or a server of the note. A command outweighs any importance. */
-const COMMAND_BONUS = Importance.turningPoint;
-const SERVER_BONUS = 0.5;
 const MAX_SENTENCES = 3;
 /** How many of the latest facts compete for a note's lead-up. Describing a fact is slow. */
 const MAX_CANDIDATES = 60;
@@ -55,18 +53,28 @@ export function describeLeadUp(
     const sentence = describeHeadline(fact, { ...context, timeline, logsInSight: listLogs(world) }).main;
     const named = sentence.split(WORD).filter((word) => subjects.has(word));
     const command = named.find((word) => /[=+]/.test(word));
-    const bonus =
-      (command === undefined ? 0 : COMMAND_BONUS) + (named.some((word) => servers.has(word)) ? SERVER_BONUS : 0);
-    return { sentence, command, score: getImportance(fact) + bonus };
+    const namesServer = named.some((word) => servers.has(word));
+    const isOtherFault = getConsequence(fact) === Consequence.fault && !namesServer;
+    return { fact, sentence, command, namesServer, topic: command ?? (isOtherFault ? fact.kind : undefined) };
   });
 
-  // Of equal facts the latest comes first. One sentence about each command leaves room for the other things.
+  // What names a command of the note comes first, and of equal facts the latest.
+  const ranked = candidates
+    .toSorted(
+      (a, b) =>
+        Number(a.command !== undefined) - Number(b.command !== undefined) ||
+        compareFacts(a.fact, b.fact) ||
+        Number(a.namesServer) - Number(b.namesServer),
+    )
+    .reverse();
+
+  // One sentence about each command, and one about each kind of fault, leaves room for the other things.
   const chosen: typeof candidates = [];
   let length = 0;
-  for (const candidate of candidates.toReversed().toSorted((a, b) => b.score - a.score)) {
-    const { sentence, command } = candidate;
+  for (const candidate of ranked) {
+    const { sentence, topic } = candidate;
     const isTold = chosen.some(
-      (other) => other.sentence === sentence || (command !== undefined && other.command === command),
+      (other) => other.sentence === sentence || (topic !== undefined && other.topic === topic),
     );
     if (isTold || (chosen.length > 0 && length + sentence.length > maxLength)) continue;
 

@@ -2,7 +2,7 @@ import { isDeepEqual } from '#base/deep-equal.ts';
 import { formatOperation } from '#engine/cluster/command-text.ts';
 import { simulateAhead } from '#timeline/playback/look-ahead.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { listRequestOutcomes, type RequestOutcome } from './outcome.ts';
+import { findRequestOutcome, listRequestOutcomes, type RequestOutcome } from './outcome.ts';
 
 /** How a request fares differently in a what-if than in its original. */
 export type RequestChange =
@@ -24,7 +24,8 @@ const GRACE_TIMEOUTS = 2;
  */
 export function listRequestChanges(whatIf: Timeline, step: number, original: Timeline): RequestChange[] | null {
   const atUs = whatIf.index.atUs(step);
-  const { run, lastStep } = simulateAhead(original, atUs + GRACE_TIMEOUTS * original.spec.electionTimeout.highUs);
+  const soonUs = atUs + GRACE_TIMEOUTS * original.spec.electionTimeout.highUs;
+  const { run, lastStep } = simulateAhead(original, soonUs);
   if (run.nextAtUs <= atUs) return null;
 
   const own = indexOutcomes(whatIf, step);
@@ -32,9 +33,17 @@ export function listRequestChanges(whatIf: Timeline, step: number, original: Tim
   const soon = indexOutcomes(run, lastStep);
   const changes: RequestChange[] = [];
 
+  const keepsWaiting = ({ told, sentStep }: RequestOutcome): boolean => {
+    if (told.kind !== 'waiting') return false;
+    const ahead = simulateAhead(whatIf, soonUs);
+    return findRequestOutcome(ahead.run, sentStep, ahead.lastStep)?.told.kind === 'waiting';
+  };
+
   for (const [key, outcome] of own) {
     const counterparts = [meanwhile.get(key), soon.get(key)].filter((each) => each !== undefined);
-    const alike = counterparts.find((each) => endsAlike(outcome, each));
+    // A client may wait in both runs, and be about to get its answer only in the original.
+    const isLeftWaiting = soon.get(key)?.told.kind === 'result' && keepsWaiting(outcome);
+    const alike = isLeftWaiting ? undefined : counterparts.find((each) => endsAlike(outcome, each));
     const ended = counterparts.find(({ told }) => told.kind !== 'waiting') ?? counterparts[0];
 
     if (ended === undefined) changes.push({ kind: 'added', outcome });

@@ -1,5 +1,6 @@
 import type { Job } from '#base/job.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { getConsequence } from '../facts/importance.ts';
 import type { StoryFact } from '../facts/types.ts';
 import { type CommandHistory, type CommandRow, traceCommand } from './history.ts';
 import type { RequestOutcome } from './outcome.ts';
@@ -25,10 +26,10 @@ const PARTS = [
 ] as const;
 type Part = (typeof PARTS)[number];
 
-/** The parts that begin a chain of events, so that their first line counts. Of the others it is the last. */
+/** The parts that begin a chain of events, so that the first of equally weighty lines counts. Of the others it is the last. */
 const OPENING_PARTS: readonly Part[] = ['fault', 'append', 'sending'];
 
-function findPart(fact: StoryFact, { runSteps, fact: outcome }: RequestOutcome): Part | null {
+function findPart(fact: StoryFact, { runSteps, entry, fact: outcome }: RequestOutcome): Part | null {
   const [{ step }] = fact.steps;
   if ('step' in outcome && outcome.step === step) return 'removal';
 
@@ -48,7 +49,8 @@ function findPart(fact: StoryFact, { runSteps, fact: outcome }: RequestOutcome):
       return fact.isRetry ? 'retry' : 'sending';
     case 'tooFewCopies':
     case 'withholdsCommit':
-      return runSteps.length === 0 ? 'shortfall' : null;
+      // The count of a later entry is another request's.
+      return runSteps.length === 0 && fact.entries.first <= (entry?.index ?? 0) ? 'shortfall' : null;
     case 'hostFault':
     case 'partition':
     case 'links':
@@ -82,8 +84,10 @@ export function* listDecidingRows(timeline: Timeline, { rows, outcome }: Command
   }
 
   for (const part of PARTS) {
-    const playsPart = ({ facts }: CommandRow): boolean => facts.some((fact) => findPart(fact, outcome) === part);
-    const row = OPENING_PARTS.includes(part) ? rows.find(playsPart) : rows.findLast(playsPart);
+    const facts = rows.flatMap((row) => row.facts).filter((fact) => findPart(fact, outcome) === part);
+    const preferred = OPENING_PARTS.includes(part) ? facts : facts.toReversed();
+    const [lead] = preferred.toSorted((a, b) => getConsequence(b) - getConsequence(a));
+    const row = lead && rows.find((other) => other.facts.includes(lead));
     if (row !== undefined && chosen.size < MAX_DECIDING_ROWS) chosen.add(row);
   }
   return [...chosen].sort((a, b) => a.step - b.step);

@@ -122,11 +122,13 @@ function readVote(step: StoryStep, spec: ClusterSpec): Statement[] {
 
   const candidate = request.candidateId;
   const outcome = getRequestOutcome(step);
-  if (isRefusal(step))
-    return [{ kind: 'refuses', candidate, isIgnored: outcome !== 'refused', objection: explainRefusal(step, spec) }];
+  const isPreVote = request.type === 'PreVoteRequest';
+  if (isRefusal(step)) {
+    const objection = explainRefusal(step, spec);
+    return [{ kind: 'refuses', candidate, isPreVote, isIgnored: outcome !== 'refused', objection }];
+  }
   if (outcome !== 'accepted') return [];
 
-  const isPreVote = request.type === 'PreVoteRequest';
   const isRepeated = !isPreVote && voter.currentTerm === request.term && voter.votedFor === candidate;
   return [{ kind: 'votes', candidate, isPreVote, isRepeated }];
 }

@@ -4,12 +4,13 @@ import type { TaggedUnion } from '#base/variants.ts';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
 import type { RepeatedCommand } from '#engine/safety/facts/settings.ts';
-import type { InvariantName, Violation } from '#engine/safety/invariants.ts';
+import type { Violation } from '#engine/safety/invariants.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { countVotersAmong, isQuorum } from '#raft/configuration.ts';
 import { type Decision, evaluate } from '#raft/rules.ts';
 import { isAgainstRaft, listDecisionsAt } from '#timeline/decisions.ts';
 import type { Timeline } from '#timeline/timeline.ts';
+import { Consequence, getViolationConsequence } from '../consequence.ts';
 import { type CustomDeviation, findCustomDeviation, type RuleSources } from '../custom-rules.ts';
 import type { Deviation } from '../deviation-kinds.ts';
 import { findErasedEntries } from '../erasures.ts';
@@ -54,12 +55,6 @@ type Remark = TaggedUnion<'kind', Remarks>;
 /** A fact that is shown in red: how a step goes against Raft, or the harm that it does. */
 export type StoryNote = Remark & { readonly step: StoryStep };
 
-/** The five properties of the paper's figure 3, and what clients rely on. */
-const GUARANTEES: ReadonlySet<InvariantName> = new Set<InvariantName>([
-  ...(['electionSafety', 'leaderAppendOnly', 'logMatching', 'leaderCompleteness', 'stateMachineSafety'] as const),
-  ...(['linearizability', 'exactlyOnce', 'acknowledgedStays'] as const),
-]);
-
 /** Returns the notes on some steps, in their order. With the sources of the custom rules, notes quote those. */
 export function listNotes(steps: readonly StoryStep[], timeline: Timeline, rules?: RuleSources): StoryNote[] {
   const isExplained = steps.some((step) => readLoss(step, timeline).length + readDecisions(step, timeline).length > 0);
@@ -98,9 +93,9 @@ function selectFirstViolations(violations: readonly Violation[], timeline: Timel
  */
 function selectViolations(violations: readonly Violation[], isExplained: boolean): Violation[] {
   const lacksCommitted = violations.some(({ invariant }) => invariant === 'leaderCompleteness');
-  const harm = violations.filter(
-    ({ invariant }) => GUARANTEES.has(invariant) && !(lacksCommitted && invariant === 'acknowledgedStays'),
-  );
+  const isRestated = ({ invariant }: Violation): boolean =>
+    invariant === 'committedStays' || (lacksCommitted && invariant === 'acknowledgedStays');
+  const harm = violations.filter((each) => getViolationConsequence(each) >= Consequence.guarantee && !isRestated(each));
   if (harm.length === 0 && !isExplained) return violations.slice(0, 1);
   return groupBy(harm, ({ invariant }) => invariant).map(([first]) => first);
 }

@@ -17,7 +17,7 @@ import { changesLog, findFact, getReceived, runsEditedCode, type StoryStep } fro
 import { withCauses } from './causes.ts';
 import { getVoteRequest } from './elections.ts';
 import { readFaultRow } from './faults.ts';
-import { getImportance, isTurningFact } from './importance.ts';
+import { findLeadingFact, isTurningFact } from './importance.ts';
 import { getContentKey, mergeFacts, toFact } from './merge.ts';
 import { selectDecidingFacts, selectProtocolFacts } from './selection.ts';
 import { listPlainFacts, listStepFacts } from './step-facts.ts';
@@ -134,7 +134,8 @@ function adaptToRow(fact: StoryFact, stepFacts: readonly StoryFact[], { spec }: 
 
 function listOperations(fact: StoryFact): readonly Operation[] {
   if ('operations' in fact) return fact.operations;
-  return 'message' in fact && fact.message.type === 'ClientRequest' ? [fact.message.operation] : [];
+  const message = 'message' in fact ? fact.message : getReceived(fact.steps[0])?.message;
+  return message?.type === 'ClientRequest' ? [message.operation] : [];
 }
 
 /** Finds which of the row's copies a commit counts and, unless those are enough, which earlier ones. */
@@ -190,20 +191,16 @@ function canBeMainStep(step: StoryStep, { steps, nextRowStep = Infinity }: Story
   return step.step < nextRowStep && steps.includes(step);
 }
 
-/** Returns the last of a row's most important facts. */
 export function findMainFact(row: StoryRow, timeline: Timeline): StoryFact | undefined {
-  const facts = listRowFacts(row, timeline).filter(({ steps }) => canBeMainStep(steps[0], row));
-  // A win or a commit decision takes precedence, even over a fact with a higher importance, such as an erasure.
-  const decision =
-    facts.findLast(({ kind }) => kind === 'commits' || kind === 'wins') ??
-    facts.findLast(({ kind }) => kind === 'withholdsCommit');
-  const highest = Math.max(...facts.map(getImportance));
-  return decision ?? facts.findLast((fact) => getImportance(fact) === highest);
+  return findLeadingFact(listRowFacts(row, timeline).filter(({ steps }) => canBeMainStep(steps[0], row)));
 }
 
-/** Returns the step whose time and logs a row shows: the last one that belongs to its main fact or changes a log. */
+const DECISIONS: ReadonlySet<StoryFact['kind']> = new Set(['wins', 'commits', 'withholdsCommit']);
+
+/** Returns the step whose time and logs a row shows: the last one of its main fact, a win, a commit or a log's change. */
 export function getMainStep(row: StoryRow, timeline: Timeline): StoryStep {
-  const main: readonly StoryStep[] = findMainFact(row, timeline)?.steps ?? [];
-  const isNeeded = (step: StoryStep): boolean => main.includes(step) || changesLog(step);
+  const main = findMainFact(row, timeline);
+  const shown = listRowFacts(row, timeline).filter((fact) => fact === main || DECISIONS.has(fact.kind));
+  const isNeeded = (step: StoryStep): boolean => shown.some(({ steps }) => steps.includes(step)) || changesLog(step);
   return row.steps.findLast((step) => isNeeded(step) && canBeMainStep(step, row)) ?? getFirstStep(row);
 }

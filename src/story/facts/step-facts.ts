@@ -85,11 +85,12 @@ const RESULT_EVENTS: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
 /** The events that every state machine has at the same index, so that the leader's stands for all. */
 const STATE_MACHINE_EVENTS: ReadonlySet<Fact['type']> = new Set(['CopyFiltered', 'CommandExpired', 'SessionExpired']);
 
-function isResult(event: Fact, { after }: StoryStep): boolean {
+function isResult(event: Fact, { before, after }: StoryStep): boolean {
   const { type } = event;
   // These answers only repeat that the leader commits or steps down.
   if (type === 'ChangeAnswered' && (event.status === 'OK' || event.status === 'UNKNOWN')) return false;
-  return RESULT_EVENTS.has(type) || (STATE_MACHINE_EVENTS.has(type) && getRaftState(after)?.role === 'leader');
+  const isLeader = [before, after].some((host) => getRaftState(host)?.role === 'leader');
+  return RESULT_EVENTS.has(type) || (STATE_MACHINE_EVENTS.has(type) && isLeader);
 }
 
 /** Says the least about a step whose only point is its note, or about an action without effect. */

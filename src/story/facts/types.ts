@@ -49,7 +49,7 @@ interface ElectionStatements {
   toldToTakeOver: { leader: Address };
   campaigns: { term: number; isPreVote: boolean };
   votes: { candidate: Address; isPreVote: boolean; isRepeated: boolean };
-  refuses: { candidate: Address; isIgnored: boolean; objection: Objection | null };
+  refuses: { candidate: Address; isPreVote: boolean; isIgnored: boolean; objection: Objection | null };
   /** The candidate has all the votes that it can reach. */
   tooFewVotes: { votes: number; needed: number };
   splitVote: { term: number; needed: number };

@@ -8,6 +8,7 @@ const whys = {
     'The reply is from term {responseTerm}, but {who} is now in term {currentTerm}, so the reply no longer matters.',
   oldPreVote: '{who} asked for this pre-vote before it entered term {currentTerm}, so the reply no longer matters.',
   roleHasChanged: '{who}’s role has changed since it sent the request, so the reply has no effect.',
+  preVoteEnds: '{who} hears from a leader of term {leaderTerm}, so it stops asking for pre-votes.',
   termHasLeader:
     'Term {leaderTerm} already has a leader. There can be only one per term, so {who} can no longer win and becomes a follower.',
 

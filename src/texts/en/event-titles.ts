@@ -61,6 +61,7 @@ export const eventTitles = {
   wins: '{who} becomes the leader of term {term}',
   discoversLeader: '{who} follows the leader of term {term}',
   discoversNewTerm: '{who} becomes a follower',
+  deposed: '{who} steps down',
   stepsDown: '{who} steps down as the leader of term {term}',
   voteGranted: '{who} votes for {candidate}',
   voteRefused: '{who} refuses to vote for {candidate}',
@@ -137,7 +138,7 @@ export const eventTitles = {
   SessionOpened: '{who} opens session {session}',
   SessionExpired: '{who} expires session {session}',
   CopyFiltered: '{who} skips index {index}, because its command has already run',
-  CommandExpired: '{who} skips index {index}, which may have run before',
+  CommandExpired: '{who} skips index {index}, whose session has expired',
 
   SnapshotDecided: '{who} decides to take a snapshot up to index {index}',
   SnapshotTaken: '{who} takes a snapshot up to index {lastIndex}',

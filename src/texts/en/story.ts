@@ -70,6 +70,7 @@ export const story = {
     tooFew: '{candidate} has {votes} {votes:vote|votes}, and needs {needed}.',
     split: 'Split vote: for now, no candidate can reach {needed} votes.',
     refuses: '{who} {count:refuses|refuse} {candidate}',
+    refusesPreVote: '{who} {count:refuses|refuse} {candidate} a pre-vote',
     ignores: '{who} {count:ignores|ignore} {candidate}',
     stepsDown: {
       newerTerm: '{who} {count:learns|learn} of term {term} from {sender} and {count:steps|step} down.',

@@ -7,6 +7,7 @@ const whys = {
   oldResponse: '应答属于任期 {responseTerm}，而 {who} 已在任期 {currentTerm}。当时所问的已不重要。',
   oldPreVote: '{who} 是在进入任期 {currentTerm} 之前请求这张预投票的，所以这个应答已不重要。',
   roleHasChanged: '{who} 已不是提问时的角色，所以这个应答不再决定什么。',
+  preVoteEnds: '{who} 听到了任期 {leaderTerm} 的领导者，所以不再请求预投票。',
   termHasLeader: '任期 {leaderTerm} 已有领导者。一个任期最多有一个领导者，所以 {who} 不再能胜出，改为跟随。',
 
   votedForItself: '{who} 自己参选过任期 {currentTerm}，已投票给自己。服务器在一个任期内只投一次票。',

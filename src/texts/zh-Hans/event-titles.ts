@@ -61,6 +61,7 @@ export const eventTitles = {
   wins: '{who} 当选任期 {term} 的领导者',
   discoversLeader: '{who} 跟随任期 {term} 的领导者',
   discoversNewTerm: '{who} 成为跟随者',
+  deposed: '{who} 退位',
   stepsDown: '{who} 不再担任任期 {term} 的领导者',
   voteGranted: '{who} 投票给 {candidate}',
   voteRefused: '{who} 拒绝投票给 {candidate}',
@@ -137,7 +138,7 @@ export const eventTitles = {
   SessionOpened: '{who} 开启会话 {session}',
   SessionExpired: '{who} 结束会话 {session}',
   CopyFiltered: '{who} 跳过索引 {index}，因为其中的命令已执行过',
-  CommandExpired: '{who} 跳过索引 {index}，它可能已经执行过',
+  CommandExpired: '{who} 跳过索引 {index}，它的会话已过期',
 
   SnapshotDecided: '{who} 决定生成到索引 {index} 的快照',
   SnapshotTaken: '{who} 拍下到索引 {lastIndex} 的快照',

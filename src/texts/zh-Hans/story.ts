@@ -60,6 +60,7 @@ export const story = {
     tooFew: '{candidate} 需要 {needed} 票，现有 {votes} 票。',
     split: '选票被瓜分：目前没有候选人能得到 {needed} 票。',
     refuses: '{who} 拒绝 {candidate}',
+    refusesPreVote: '{who} 拒绝给 {candidate} 预投票',
     ignores: '{who} 不理会 {candidate}',
     stepsDown: {
       newerTerm: '{who} 从 {sender} 得知任期 {term}，于是退位。',

@@ -8,6 +8,17 @@ const play = (script: string, options = '') =>
   runCliInMemory(`run a.raft${options}`, { 'a.raft': script.replaceAll(' / ', '\n') });
 const { remarks } = en.scriptTexts;
 
+it('lists a broken promise before the lesser violations that led to it, except in the JSON', async () => {
+  const script =
+    'servers: 5 / S1 wins / S1 commits y=2 with S2, S3 / S1 crashes / S2 loses its disk / S2 restarts / S5 wins';
+  expect((await play(script)).output.match(/VIOLATION I\d+/g)).toEqual([
+    'VIOLATION I17',
+    'VIOLATION I4',
+    'VIOLATION I7',
+  ]);
+  expect((await play(script, ' --json')).output).toMatch(/termsAndVotes.*acknowledgedStays/s);
+});
+
 describe('a command that runs twice', () => {
   const script = "S1 becomes leader / S1 commits x+1, client's reply lost / the client retries";
 

@@ -66,7 +66,7 @@ it('keeps the last fact through the heartbeats after it, and names an event only
   seekToMs(app().cursor.atUs / 1000);
   render(<Headline />);
   expect(read('main')).toBe(fillTemplate(en.story.headlines.overwritten, { removed: 'x=8', size: 1 }));
-  expect(read('below')).toBe(fillTemplate(en.story.headlines.neverCommitted, { size: 1 }));
+  expect(read('below')).toContain(fillTemplate(en.story.headlines.neverCommitted, { size: 1 }));
   act(() => app().stepForward());
   expect(document.querySelector('.headline')).toHaveAttribute('data-kind', 'event');
   act(() => app().play());
@@ -88,15 +88,12 @@ it('names a replaced entry below the table while the page rests at its row', () 
   expect(document.querySelector('.replaced-entry')).toBeNull();
 });
 
-it('tells a step-down and an erasure of one event in turn, each with its reason', () => {
+it('leads with the erasure where one event also makes a leader step down', () => {
   openDefaultRun(TWO_LEADERS, 600);
   render(<Headline />);
-  const shown = [...play(720)].slice(-2);
-  expect(shown.map(([text]) => text)).toEqual([
-    `${fillTemplate(en.story.elections.stepsDown.other, { who: 'S1', count: 1 })} ${en.story.headlines.stepDownReasons.newerTerm}`,
-    `${fillTemplate(en.story.headlines.overwritten, { removed: 'x=8', size: 1 })} ${fillTemplate(en.story.headlines.neverCommitted, { size: 1 })}`,
-  ]);
-  expect(Math.min(...shown.map(([, ms]) => ms))).toBeGreaterThanOrEqual(3000);
+  const [[text, ms] = ['', 0]] = [...play(720)].slice(-1);
+  expect(text).toBe('x=8 is overwritten. It was never committed. S1 steps down.');
+  expect(ms).toBeGreaterThanOrEqual(3000);
 });
 
 it('tells the last of several actions at one instant', () => {

@@ -113,6 +113,11 @@ it('tells what has led to each note, and prefers what the note names', async () 
   expect(lines).toMatchSnapshot();
 });
 
+it('names a preset instead of its switches', async () => {
+  await receive((await explain([{ atMs: 300, text: 'One' }], '#/run?preset=dissertation&at=500ms')).link, 'phone');
+  expect(readLine()).toContain(en.branches.received.settings('dissertation, everything on'));
+});
+
 it('names an unusual setting once, and a violation at every note after it', async () => {
   const notes = [
     { atMs: 300, text: 'One' },

@@ -2,12 +2,15 @@ import { expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { messagesInFlight, toMessageRef } from '#engine/simulation/world.ts';
+import { openText } from '#languages/script/page/editing.ts';
 import { performActions } from '#page/commands/action-command.ts';
 import { applySettings } from '#page/commands/apply-settings.ts';
+import { seekToStop } from '#page/scene/presenting.ts';
 import { goToAdjacentRow } from '#page/scene/row-stepping.ts';
 import { listOwnActions } from '#page/scene/what-if-changes.ts';
 import { capturePlace } from '#page/store/store.ts';
 import { restorePlace, serializePlace } from '#page/store/stored-place.ts';
+import { enterViewMode } from '#page/store/view/page-actions.ts';
 import { en } from '#texts/en/index.ts';
 import { app, seekStep, timeline, world } from '../page.tsx';
 import { presentScene, readWhatIf } from './what-ifs.ts';
@@ -83,6 +86,25 @@ it('names the harm to a request that the lecturer has added', async () => {
   expect(readEnding()).toMatch(
     /Only in this what-if, C2 sent “get x” and was told “7” \(in fact: stale, missed x=9\)\.$/,
   );
+});
+
+it('says that a client is left waiting', async () => {
+  await presentScene('what-an-ok-means', 2);
+  performActions({ do: 'crash', server: 1 });
+  expect(readEnding()).toMatch(/C2 sent v=y and is waiting.*; without the change, it was told “done”\.$/);
+});
+
+it('names the broken promise, and does not say that the requests are as without the change', async () => {
+  await presentScene('two-leaders');
+  openText('servers: 5\nS1 becomes leader\nS1 commits y=2 with S2, S3');
+  enterViewMode('presentation');
+  seekToStop(1);
+  performActions({ do: 'crash', server: 1 }, { do: 'crash', server: 3 }, { do: 'wipe', server: 2 });
+  performActions({ do: 'restart', server: 2 });
+
+  const { main, below } = at(readWhatIf().slice(-1), 0);
+  expect(main).toBe(en.scenePlayback.outcomes.violated(en.invariants.acknowledgedStays.title));
+  expect(below).not.toContain(en.requests.changes.none);
 });
 
 it('compares a what-if under another rule with the scene itself', async () => {

@@ -30,6 +30,7 @@ interface EvaluatedRule<R extends RuleId> {
   readonly values: RuleValues<R>;
   readonly self: Address | null;
   readonly startsPreVote: boolean;
+  readonly endsPreVote: boolean;
   readonly isLeader: boolean;
   /** A granted pre-vote names the term that it is for, and the rule compares the term in which it was asked for. */
   readonly receivesPreVote: boolean;
@@ -48,7 +49,7 @@ const EXPLANATION_BY_RULE: {
     if (decisive === 'roleHasChanged') return 'roleHasChanged';
     return receivesPreVote ? 'oldPreVote' : 'oldResponse';
   },
-  currentLeaderRule: 'termHasLeader',
+  currentLeaderRule: ({ endsPreVote }) => (endsPreVote ? 'preVoteEnds' : 'termHasLeader'),
 
   // The event's own sentence says why the timer has run out, which the rule does not.
   electionTimeoutRule: () => null,
@@ -243,6 +244,7 @@ function formatExplanation(
     values,
     self,
     startsPreVote,
+    endsPreVote: fact.type === 'RoleChanged' && fact.from === 'pre-candidate',
     isLeader: context.role === 'leader',
     receivesPreVote: context.received?.type === 'PreVoteResponse',
   } as unknown as EvaluatedRule<RuleId>;

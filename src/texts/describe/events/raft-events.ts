@@ -21,6 +21,8 @@ export const raftEventDescribers = {
       return chooseEventText(title, values, isFiredByHand ? 'asksForPreVotesByHand' : title);
     }
 
+    if (from === 'leader' && edge === 'discoversNewTerm') return chooseEventText('deposed', values, edge);
+
     const isTimeout = edge === 'timesOut' || edge === 'timesOutAgain';
     return isTimeout && isFiredByHand ? chooseEventText(edge, values, 'timesOutByHand') : chooseEventText(edge, values);
   },

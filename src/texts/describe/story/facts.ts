@@ -75,10 +75,11 @@ const DESCRIBERS: Describers = {
     const vote = isRepeated ? elections.repeatsVote : elections.votes;
     return fillTemplate(isPreVote ? elections.preVotesGiven : vote, { ...subjects, candidate: name(candidate) });
   },
-  refuses: ({ candidate, isIgnored, objection }, context) => {
+  refuses: ({ candidate, isPreVote, isIgnored, objection }, context) => {
     const { elections, subjects } = context;
     const sender = context.name(candidate);
-    const statement = fillTemplate(isIgnored ? elections.ignores : elections.refuses, {
+    const refuses = isPreVote ? elections.refusesPreVote : elections.refuses;
+    const statement = fillTemplate(isIgnored ? elections.ignores : refuses, {
       ...subjects,
       candidate: sender,
     });

@@ -1,10 +1,9 @@
 import { CODE_CAVEATS } from '#analysis/broken-rules/deviations.ts';
 import { hasKnownHandlers, hasUnchangedRules } from '#engine/cluster/run-traits.ts';
-import { getVoteRequest } from '#story/facts/elections.ts';
 import { listNotes } from '#story/facts/notes.ts';
 import { listStepFacts, listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
 import type { StoryFact } from '#story/facts/types.ts';
-import { getCopyReceivers } from '#story/headlines.ts';
+import { findStepDown, getCopyReceivers } from '#story/headlines.ts';
 import type { Objection } from '#story/reasons.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../template.ts';
 import { describeCodeProblem } from '../edits.ts';
@@ -112,8 +111,7 @@ function shortenElectionFact(fact: StoryFact, context: StoryTextContext): Headli
       };
     case 'refuses': {
       const candidate = context.name(fact.candidate);
-      const isPreVote = getVoteRequest(fact.steps[0])?.type === 'PreVoteRequest';
-      const refusal = isPreVote ? headlines.refusesPreVote : headlines.refuses;
+      const refusal = fact.isPreVote ? headlines.refusesPreVote : headlines.refuses;
       const main = fillTemplate(fact.isIgnored ? headlines.ignores : refusal, { ...subjects, candidate });
       return withObjection(main, fact.objection, { ...subjects, sender: candidate }, context);
     }
@@ -151,7 +149,7 @@ function shortenLogFact(fact: StoryFact, context: StoryTextContext): HeadlineTex
     case 'stores':
       return shortenCopy(fact, context);
     case 'erases':
-      return shortenErasure(fact, context);
+      return withStepDown(shortenErasure(fact, context), fact, context);
     case 'commits': {
       const main = fillTemplate(logs.commits, { ...values, leader: values.who });
       if (fact.inherited === null || fact.wasInheritedCommitted)
@@ -200,6 +198,13 @@ function shortenCopy(fact: Extract<StoryFact, { kind: 'stores' }>, context: Stor
   if (receivers.length > 1)
     return { main: fillTemplate(headlines.sendsTo, { ...values, ...nameHosts(receivers, context) }) };
   return { main: describeFact(fact, context) };
+}
+
+function withStepDown(text: HeadlineText, fact: StoryFact, context: StoryTextContext): HeadlineText {
+  const stepDown = findStepDown(fact, context.timeline);
+  if (stepDown === undefined) return text;
+  const sentences = [text.reason ?? [], describeHeadline(stepDown, context).main].flat();
+  return { main: text.main, reason: sentences.join(context.texts.betweenSentences) };
 }
 
 function shortenErasure(

@@ -61,6 +61,7 @@ const ELECTIONS: readonly Claim[] = [
   [[whys.oldResponse], agreed(true)],
   [[whys.roleHasChanged], (d) => d.v('roleExpected') === 0 && d.yes],
   [[uncertain.termHasLeader], (d) => termOf(d) === d.is.currentTerm && d.is.role === 'follower'],
+  [[whys.preVoteEnds], (d) => d.was.role === 'pre-candidate' && d.is.role === 'follower'],
   [[uncertain.preVoteOfOldTerm], (d) => termOf(d) < d.is.currentTerm],
   [[whys.votedForItself], ({ was }) => was.votedFor === was.id],
   [[whys.votedBefore], (d) => d.was.votedFor === d.v('candidateId') && d.yes],

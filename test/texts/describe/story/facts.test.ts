@@ -58,7 +58,8 @@ const EXAMPLES: Examples = {
   campaigns: [{ term: 2, isPreVote: false }, { isPreVote: true }],
   votes: [{ candidate: 1, isPreVote: false, isRepeated: false }, { isPreVote: true }, { isRepeated: true }],
   refuses: [
-    { candidate: 1, isIgnored: false, objection: { kind: 'olderLog', theirs: 1, own: 2 } },
+    { candidate: 1, isPreVote: false, isIgnored: false, objection: { kind: 'olderLog', theirs: 1, own: 2 } },
+    { isPreVote: true },
     { objection: { kind: 'olderLog', theirs: 0, own: 2 } },
     { objection: { kind: 'voted', votedFor: 3 } },
     { isIgnored: true, objection: { kind: 'justStarted' } },

@@ -254,6 +254,7 @@ const ELECTIONS = [
     [titles.discoversLeader, said.discoversLeader],
     (told) => told.is.role === 'follower' && wasWon(told, told.n('term')),
   ),
+  on('RoleChanged', [titles.deposed], ({ fact }) => fact.from === 'leader' && fact.to === 'follower'),
   on('RoleChanged', [titles.discoversNewTerm], ({ fact }) => fact.to === 'follower'),
   on(
     'RoleChanged',

@@ -50,7 +50,8 @@ const CONCLUSIONS: { readonly [Key in keyof typeof whys]?: Condition } = {
   oldPreVote: (d) => d.message?.type === 'PreVoteResponse' && termOf(d) <= d.is.currentTerm,
   leaderRefusesPreVote: ({ was, yes }) => was.role === 'leader' && !yes,
   leaderIgnoresCandidate: ({ was, is }) => was.role === 'leader' && was.currentTerm === is.currentTerm,
-  termHasLeader: (d) => wasWon(d, d.v('leaderTerm')),
+  preVoteEnds: (d) => d.was.role === 'pre-candidate' && d.is.role === 'follower',
+  termHasLeader: (d) => d.was.role === 'candidate' && wasWon(d, d.v('leaderTerm')),
   electionWon: (d) =>
     [...listPast(d), ...listFaithfulFuture(d)].every(
       ({ is }) => is?.role !== 'leader' || is.currentTerm !== d.is.currentTerm || is.id === d.is.id,

@@ -40,7 +40,9 @@ const AGREEMENTS = [
   ...[...COPIES, ...ERASURES, ...ARRIVALS, ...Object.values(outcomes)],
 ];
 const REFUSALS = [
-  ...[elections.refuses, elections.ignores, logs.rejectsEntries, logs.rejectsOther].flatMap(withReasons),
+  ...[elections.refuses, elections.refusesPreVote, elections.ignores, logs.rejectsEntries, logs.rejectsOther].flatMap(
+    withReasons,
+  ),
   logs.rejectsMany,
 ];
 
@@ -165,15 +167,18 @@ function findOmissions(row: ReadRow, { sentence, marks }: SeenRow): string[] {
   return omissions.map((omission) => `leaves out ${omission}`);
 }
 
-/** A win and a commit have one time, which stands beside their row. */
-function hasOwnTime({ steps, history }: RowTruth, mainStep: number): boolean {
+/** A win and a commit have one time, which stands beside their row unless a deviation or a loss follows. */
+function hasOwnTime({ steps, history }: RowTruth, { mainStep, notes }: SeenRow): boolean {
   const isDecision = (step: ServerStep): boolean =>
     wins(step) ||
     (step.was.role === 'leader' &&
       step.is.currentTerm === step.was.currentTerm &&
       step.is.commitIndex > step.was.commitIndex);
   const decisions = steps.filter(isServerStep).filter(isDecision);
-  return decisions.length === 0 || decisions.some(({ atUs }) => atUs === at(history.steps, mainStep - 1).atUs);
+  const shown = at(history.steps, mainStep - 1);
+  const loses = ({ was, is }: ServerStep): boolean => is.log.termAt(was.log.lastIndex) !== was.log.lastTerm;
+  const isWorse = notes.length > 0 || steps.filter(isServerStep).some(loses);
+  return decisions.length === 0 || decisions.some(({ atUs }) => atUs === shown.atUs || (isWorse && atUs < shown.atUs));
 }
 
 export function findRowProblems(seen: SeenRow, history: History): string[] {
@@ -187,7 +192,7 @@ export function findRowProblems(seen: SeenRow, history: History): string[] {
     ...unexplained.map(({ meaning }) => `unexplained mark: ${meaning.kind}`),
     ...findOmissions(row, seen),
   ];
-  if (!hasOwnTime(row, seen.mainStep)) problems.push('has the time of another fact');
+  if (!hasOwnTime(row, seen)) problems.push('has the time of another fact');
   return problems.map((problem) => `${problem} (row of event ${seen.mainStep}: ${seen.sentence})`);
 }
 

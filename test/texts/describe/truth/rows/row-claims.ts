@@ -310,7 +310,14 @@ const ELECTIONS = [
     ({ step, row }) =>
       !listPast(row).some(({ is }) => is?.role === 'leader' && is.currentTerm === step.is?.currentTerm),
   ),
-  claimWithReasons(elections.refuses, (told) => refusesVote(told) && sends(told.step, { voteGranted: false })),
+  claimWithReasons(
+    elections.refuses,
+    (told) => refusesVote(told) && sends(told.step, { type: 'RequestVoteResponse', voteGranted: false }),
+  ),
+  claimWithReasons(
+    elections.refusesPreVote,
+    (told) => refusesVote(told) && sends(told.step, { type: 'PreVoteResponse', voteGranted: false }),
+  ),
   claimWithReasons(elections.ignores, (told) => refusesVote(told) && !sends(told.step, { voteGranted: false })),
   claimWithReasons(en.story.sameUnderRaft, ({ step }) => !agrees(step)),
   server(
