@@ -1,5 +1,6 @@
 import { groupBy } from '#base/arrays.ts';
 import type { World } from '#engine/cluster/types.ts';
+import { areConnected } from '#engine/simulation/links.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { StoryRow } from './rows.ts';
 import { findFact, type StoryStep } from './story-step.ts';
@@ -22,18 +23,7 @@ export function findPartition({
 /** Returns whether a server can get an answer from another one. */
 export function canExchange(network: Pick<World, 'hosts' | 'links'>, server: Address, other: Address): boolean {
   const isRunning = network.hosts.some(({ address, up, paused }) => address === other && up && !paused);
-  return isRunning && !isCutBetween(network, server, other);
-}
-
-export function isCut({ hosts, links }: Pick<World, 'hosts' | 'links'>, from: Address, to: Address): boolean {
-  // A client's address is not its position.
-  const indexOf = (host: Address): number => hosts.findIndex(({ address }) => address === host);
-  return links[indexOf(from) * hosts.length + indexOf(to)]?.cut === true;
-}
-
-/** Returns whether the link between two servers is cut in either direction. */
-export function isCutBetween(network: Pick<World, 'hosts' | 'links'>, a: Address, b: Address): boolean {
-  return isCut(network, a, b) || isCut(network, b, a);
+  return isRunning && areConnected(network, server, other);
 }
 
 /** Returns the steps in which a row's messages are lost, except those that a partition or a crashed server explains. */

@@ -1,11 +1,11 @@
 import { getRaftState, listRaftStates } from '#engine/cluster/hosts.ts';
+import { isLinkOpen } from '#engine/simulation/links.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { voteValues } from '#raft/basic/request-vote.ts';
 import { isQuorum, votersOf } from '#raft/configuration.ts';
 import type { AppendEntriesRequest, PreVoteRequest, RequestVoteRequest } from '#raft/messages.ts';
 import { findVoteObjection } from '#raft/rules/votes.ts';
 import type { Server } from '#raft/server.ts';
-import { TOTAL_LOSS_PPM } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { getRequestOutcome } from './exchanges.ts';
 import { type EntrySpan, findFact, getReceived, type StoryStep } from './story-step.ts';
@@ -104,13 +104,10 @@ export function isSplitVote(step: StoryStep, term: number): boolean {
   const canWin = ({ id, configuration }: Server): boolean =>
     votersOf(configuration).length === 0 || isQuorum(configuration, listPossibleVoters(step, id, term));
 
-  const hasRivals = candidates.some((one) => candidates.some(({ id }) => id !== one.id && reaches(step, one.id, id)));
+  const hasRivals = candidates.some((one) =>
+    candidates.some(({ id }) => id !== one.id && isLinkOpen(step, one.id, id)),
+  );
   return hasRivals && !inTerm.some(({ role }) => role === 'leader') && !candidates.some(canWin);
-}
-
-function reaches({ hosts, links }: StoryStep, from: Address, to: Address): boolean {
-  const link = links[(from - 1) * hosts.length + to - 1];
-  return link === undefined || from === to || (!link.cut && link.lossPpm < TOTAL_LOSS_PPM);
 }
 
 /** Returns the servers that have voted for a candidate in a term, or still can. */
@@ -120,7 +117,7 @@ export function listPossibleVoters(step: StoryStep, candidate: Address, term: nu
     if (server === null) return false;
     if (server.currentTerm === term && server.votedFor !== null) return server.votedFor === candidate;
     // A server that has moved on may have voted in this term, and nothing says for whom.
-    return server.currentTerm > term || (host.up && reaches(step, candidate, server.id));
+    return server.currentTerm > term || (host.up && isLinkOpen(step, candidate, server.id));
   });
   return voters.map(({ address }) => address);
 }

@@ -28,8 +28,6 @@ import type { Leader, Server } from '#raft/server.ts';
 import type { RaftConfig } from '#raft/switches.ts';
 import { decideBy, Turn } from '#raft/turn.ts';
 
-export const TOTAL_LOSS_PPM = 1_000_000;
-
 /** A read-only view of a cluster's settings and state at the moment that a question is about. */
 export class ClusterView {
   readonly spec: ClusterSpec;
@@ -114,16 +112,6 @@ export class ClusterView {
   link(from: Address, to: Address): NetworkLink {
     const { links, hosts } = this.world;
     return at(links, this.getHostIndex(from) * hosts.length + this.getHostIndex(to));
-  }
-
-  isCut(from: Address, to: Address): boolean {
-    return this.link(from, to).cut;
-  }
-
-  /** Whether messages can get through. A link that loses every message counts as cut. */
-  isOpen(from: Address, to: Address): boolean {
-    const { cut, lossPpm } = this.link(from, to);
-    return !cut && lossPpm < TOTAL_LOSS_PPM;
   }
 
   localUs(id: Address): number {

@@ -90,3 +90,21 @@ it('keeps two commands with the same text apart', () => {
     { kind: 'stored', index: 2, holders: [1] },
   ]);
 });
+
+describe('links that lose every message', () => {
+  const loseAll = (at: number) =>
+    ['S2', 'S3'].map((to) => ({ at, do: 'setLink', from: 'S1', to, lossPercent: 100 }) as const);
+
+  it('hold up a write as a cut does, and are no partition', () => {
+    const timeline = runTimeline({ ...BASE, actions: [...loseAll(100), submit(110, 'set x 1')] }, { atUs: 200_000 });
+    const [outcome, ...rows] = tell(timeline, findCommand(timeline, 0));
+
+    expect(outcome).toContain('S1 has no two-way connection to S2 and S3.');
+    expect(rows[0]).toMatch(/^100 ms/);
+  });
+
+  it('do not hold up a write that has left before', () => {
+    const timeline = runTimeline({ ...BASE, actions: [submit(110, 'set x 1'), ...loseAll(125)] }, { atUs: 125_000 });
+    expect(tell(timeline, findCommand(timeline, 0))[0]).not.toContain('has no two-way connection');
+  });
+});

@@ -4,6 +4,7 @@ import { listServerHosts } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
 import type { ClusterSpec, World } from '#engine/cluster/types.ts';
+import { areConnected, isLinkOpen } from '#engine/simulation/links.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import {
   type Configuration,
@@ -80,7 +81,8 @@ interface LeaderStatus {
 export function getLeadershipStatus(spec: ClusterSpec, world: World): LeadershipStatus {
   const view = new ClusterView(spec, world);
   const works = (id: ServerId) => view.isRunning(id) && view.host(id)?.diskSpeed !== 'hangs';
-  const listResponders = (server: ServerId) => view.serverIds.filter((id) => works(id) && connects(view, server, id));
+  const listResponders = (server: ServerId) =>
+    view.serverIds.filter((id) => works(id) && id !== server && areConnected(view.world, server, id));
   const servers = listServerHosts(world)
     .filter(({ up }) => up)
     .map(({ state }) => state.raft);
@@ -210,7 +212,8 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
   const able = view.serverIds.filter((id) => getUnavailableReason(view, id) === null);
   const contenders = able.flatMap((id) => view.server(id) ?? []).filter((server) => mayLead(view, server));
 
-  const listReachable = ({ id: server }: Server) => able.filter((id) => connects(view, server, id));
+  const listReachable = ({ id: server }: Server) =>
+    able.filter((id) => id !== server && areConnected(view.world, server, id));
   const hasQuorumWith = (server: Server, by: readonly ServerId[]) =>
     isQuorum(view.configurationOf(server), [server.id, ...by]);
   const refusing = (server: Server) => listReachable(server).filter((id) => !wouldVoteFor(view, server, id));
@@ -248,8 +251,10 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
   const among = able.filter((id) => voters.includes(id));
   const reach = among.map((server) => ({
     server,
-    others: able.filter((id) => connects(view, server, id)),
-    unheard: able.filter((id) => id !== server && view.isOpen(server, id) && !view.isOpen(id, server)),
+    others: able.filter((id) => id !== server && areConnected(view.world, server, id)),
+    unheard: able.filter(
+      (id) => id !== server && isLinkOpen(view.world, server, id) && !isLinkOpen(view.world, id, server),
+    ),
   }));
   return (
     findBlockingLeader(view, able) ?? {
@@ -299,19 +304,14 @@ export function findLatestConfiguration(view: ClusterView): Configuration | null
   return server === null ? null : view.configurationOf(server);
 }
 
-/** Whether messages get through in both directions. */
-function connects(view: ClusterView, a: ServerId, b: ServerId): boolean {
-  return a !== b && view.isOpen(a, b) && view.isOpen(b, a);
-}
-
 /** Finds a leader that cannot make progress but whose heartbeats still reach other servers. */
 function findBlockingLeader(view: ClusterView, able: readonly ServerId[]): StallCause | null {
   for (const leader of view.serverIds.filter((id) => view.isRunning(id))) {
     const server = view.server(leader);
     if (server?.role !== 'leader') continue;
     const members = membersOf(view.configurationOf(server));
-    const hears = able.filter((id) => id !== leader && members.includes(id) && view.isOpen(leader, id));
-    const answers = hears.filter((id) => view.isOpen(id, leader));
+    const hears = able.filter((id) => id !== leader && members.includes(id) && isLinkOpen(view.world, leader, id));
+    const answers = hears.filter((id) => isLinkOpen(view.world, id, leader));
     if (hears.length > 0 && getUnavailableReason(view, leader) === 'hanging') return { key: 'leaderHangs', leader };
     if (hears.length > 0 && !isQuorum(view.configurationOf(server), [leader, ...answers])) {
       return { key: 'heldBack', leader, hears, answers, ...getJointHalves(view.configurationOf(server)) };

@@ -1,4 +1,5 @@
 import type { ClusterAction, World } from '#engine/cluster/types.ts';
+import { isLinkCut } from '#engine/simulation/links.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { ClusterLayout } from '#picture/cluster/cluster-layout.ts';
 import { CUT_LINE_STYLE, drawPartitionRegion } from '#picture/cluster/connections.ts';
@@ -6,7 +7,6 @@ import { findGroupsAfterStroke } from '#picture/cluster/stroke-sides.ts';
 import type { Point } from '#picture/layout/point.ts';
 import { SvgMarks } from '#picture/svg/drawing.tsx';
 import { performActions } from '../commands/action-command.ts';
-import { isLinkCut } from '../commands/topology.ts';
 import type { DragGesture } from '../input/drag.ts';
 import { findSelectionForElement } from '../input/pointing.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';

@@ -1,6 +1,7 @@
 import { assertNever } from '#base/assert.ts';
 import type { Job } from '#base/job.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
+import { isLinkCut } from '#engine/simulation/links.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Command } from '#raft/command.ts';
 import type { Server } from '#raft/server.ts';
@@ -29,7 +30,6 @@ import { listImproviseCommands } from './improvise-commands.ts';
 import { listMessageCommands } from './message-commands.ts';
 import { listPageCommands } from './page-commands.ts';
 import { buildLinkActions, listServerCommands } from './server-commands.ts';
-import { isLinkCut } from './topology.ts';
 import { listValueCommands } from './value-commands.ts';
 import { listProspectQuestions, listWhyNotQuestions } from './why-not.ts';
 

@@ -10,6 +10,7 @@ import {
   type World,
 } from '#engine/cluster/types.ts';
 import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
+import { findLink, isLinkCut } from '#engine/simulation/links.ts';
 import { type Address, type DiskSpeed, isClient } from '#engine/simulation/types.ts';
 import { type ConfigurationChange, isVoter } from '#raft/configuration.ts';
 import { getProtocolFormatters } from '#texts/protocols/formatters.ts';
@@ -34,7 +35,7 @@ import {
   pickClient,
   suggestOperation,
 } from './client-commands.ts';
-import { findLink, isLinkCut, listClientAddresses, listServerAddresses } from './topology.ts';
+import { listClientAddresses, listServerAddresses } from './topology.ts';
 
 /** Returns the actions that cut or heal the given directed links, skipping those already in that state. */
 export function buildLinkActions(

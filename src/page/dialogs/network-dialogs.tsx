@@ -1,6 +1,7 @@
 import { type SubmitEvent, useState } from 'react';
 import { US_PER_MS } from '#base/time.ts';
 import type { ClusterAction, World } from '#engine/cluster/types.ts';
+import { findLink, isLinkCut } from '#engine/simulation/links.ts';
 import type { Address, NetworkLink } from '#engine/simulation/types.ts';
 import { percentToPpm, ppmToPercent, rangeToJson } from '#scenario/json/units.ts';
 import { formatTally } from '#texts/describe/tally.ts';
@@ -8,7 +9,7 @@ import { ClusterView } from '#timeline/cluster-view.ts';
 import { performActions } from '../commands/action-command.ts';
 import { chooseMinority, tallyGroup } from '../commands/partition-groups.ts';
 import { NETWORK_LINK_FIELDS } from '../commands/settings-form.ts';
-import { findLink, isLinkCut, listServerAddresses } from '../commands/topology.ts';
+import { listServerAddresses } from '../commands/topology.ts';
 import { FormFields } from '../controls/fields.tsx';
 import {
   type FormSchema,

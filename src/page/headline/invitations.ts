@@ -1,6 +1,7 @@
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import type { ClusterAction, World } from '#engine/cluster/types.ts';
+import { areConnected } from '#engine/simulation/links.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { isQuorum } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
@@ -8,7 +9,7 @@ import { ClusterView } from '#timeline/cluster-view.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { listCrashedMembers } from '../commands/bar-commands.ts';
 import { buildSendActions, pickClient, suggestOperation } from '../commands/client-commands.ts';
-import { isLinkCut, listServerAddresses } from '../commands/topology.ts';
+import { listServerAddresses } from '../commands/topology.ts';
 import { withoutScriptedActions } from '../scene/first-run.ts';
 
 /** What the first visit suggests next, with the cluster action that performs it. */
@@ -34,8 +35,7 @@ export function listReachableServers(world: World, server: Address): Address[] {
   const isUp = (address: Address): boolean => findRunningServer(world, address) !== null;
   if (!isUp(server)) return [];
   return listServerAddresses(world).filter(
-    (other) =>
-      other === server || (isUp(other) && !isLinkCut(world, server, other) && !isLinkCut(world, other, server)),
+    (other) => other === server || (isUp(other) && areConnected(world, server, other)),
   );
 }
 

@@ -1,9 +1,9 @@
 import { findRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope, TraceEvent } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
+import { isLinkCut } from '#engine/simulation/links.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { MomentView } from '#story/moment/moment-view.ts';
-import { isCut } from '#story/network.ts';
 import { describeDecision } from '#texts/describe/events/decision-labels.ts';
 import { isWithinScript } from '#timeline/source-map.ts';
 import { findSubjectRange } from '../logs/evidence.ts';
@@ -79,7 +79,7 @@ function highlightNamedCuts(view: MomentView, context: ClusterDrawContext): Figu
   const world = view.timeline.worldAt(view.step);
   const { servers } = context.layout;
   const links = servers.flatMap((from) => servers.filter((to) => from < to).map((to) => [from, to] as const));
-  const cutLinks = links.filter(([from, to]) => isCut(world, from, to) || isCut(world, to, from));
+  const cutLinks = links.filter(([from, to]) => isLinkCut(world, from, to) || isLinkCut(world, to, from));
   return drawCutHighlights(cutLinks, context);
 }
 

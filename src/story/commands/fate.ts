@@ -106,7 +106,7 @@ export function listHolders({ hosts }: World, entry: CommandEntry): Address[] {
 export function findCurrentObstacle(timeline: Timeline, tracker: CommandTracker, step: number): CommandObstacle | null {
   const world = timeline.worldAt(step);
   const obstacles = tracker.listKeepers(world.hosts).map((leader): CommandObstacle | null => {
-    const obstacle = findLeaderObstacle(world, leader, tracker.getNeed(leader, messagesInFlight(world)));
+    const obstacle = findLeaderObstacle(world, leader, tracker.getNeed(leader, world));
     // The remaining obstacles follow from Raft's rules.
     if (obstacle !== null || !hasUnchangedRules(timeline.spec)) return obstacle;
 

@@ -1,16 +1,18 @@
 import type { TaggedUnion } from '#base/variants.ts';
 import type { World } from '#engine/cluster/types.ts';
+import { areConnected, isLinkCut, isLinkOpen } from '#engine/simulation/links.ts';
 import type { Address } from '#engine/simulation/types.ts';
+import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isQuorum, votersOf } from '#raft/configuration.ts';
 import type { Server } from '#raft/server.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { findPartition, isCutBetween } from '../network.ts';
+import { findPartition } from '../network.ts';
 
 /** What keeps `server` from committing a command, or from answering a read. */
 export type CommandObstacle = { readonly server: Address } & TaggedUnion<'kind', Obstacles>;
 
 interface Obstacles {
-  /** `cutOff` are the voters behind a cut, and `stopped` the others that cannot reply. */
+  /** `cutOff` are the voters without a working link in both directions, and `stopped` the others that cannot reply. */
   noMajority: { cutOff: readonly Address[]; stopped: readonly Address[]; isPartition: boolean };
   crashed: object;
   /** The leader stepped down while a read waited there. */
@@ -36,6 +38,15 @@ export interface Need {
   readonly replied: readonly Address[];
 }
 
+/** Lists the hosts whose reply is on its way. A request that left before its link began to lose everything gets one too. */
+export function listReplyingHosts(world: World, server: Address): Address[] {
+  return messagesInFlight(world).flatMap(({ from, to, doomed }) => {
+    if (doomed) return [];
+    if (to === server) return from;
+    return from === server && !isLinkOpen(world, from, to) && isLinkOpen(world, to, from) ? to : [];
+  });
+}
+
 /** Returns what keeps a running leader or candidate from getting the replies of a majority, or null. */
 export function findLeaderObstacle(
   network: Network,
@@ -52,13 +63,14 @@ export function findLeaderObstacle(
     return host.diskSpeed !== 'hangs' || (!needsWrite && host.writes.length === 0);
   };
   const others = votersOf(configuration).filter((id) => id !== server);
-  const cutOff = others.filter((id) => findHost(id) !== undefined && isCutBetween(network, server, id));
+  const cutOff = others.filter((id) => !areConnected(network, server, id));
   const stopped = others.filter((id) => !cutOff.includes(id) && !canReply(id));
 
   const counted = others.filter((id) => replied.includes(id) || (!cutOff.includes(id) && !stopped.includes(id)));
   if (isQuorum(configuration, [server, ...counted])) return null;
 
-  const isPartition = cutOff.length > 0 && findPartition(network) !== null;
+  const isPartition =
+    cutOff.length > 0 && cutOff.every((id) => isLinkCut(network, server, id)) && findPartition(network) !== null;
   return { kind: 'noMajority', server, cutOff, stopped, isPartition };
 }
 
@@ -66,11 +78,15 @@ export function findLeaderObstacle(
 export function listFaultSteps(timeline: Timeline, obstacle: CommandObstacle, step: number): number[] {
   const findStop = (server: Address): number[] => findStoppingStep(timeline, server, step);
   const findCut = (other: Address): number[] => {
-    const change = timeline.cutChanges.findLast(
-      (each) =>
-        each.step > 0 && each.step <= step && !isCutBetween(timeline.worldAt(each.step - 1), obstacle.server, other),
-    );
-    return change === undefined ? [] : [change.step];
+    const changes = [
+      ...timeline.cutChanges,
+      ...timeline.appliedActions.filter(({ action }) => action.do === 'setLink'),
+    ];
+    const steps = changes.map((change) => change.step).filter((each) => each > 0 && each <= step);
+    const fault = steps
+      .toSorted((a, b) => a - b)
+      .findLast((each) => areConnected(timeline.worldAt(each - 1), obstacle.server, other));
+    return fault === undefined ? [] : [fault];
   };
 
   if (obstacle.kind === 'noMajority')

@@ -2,7 +2,7 @@ import type { EntryId } from '#analysis/logs/entry-copies.ts';
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import { hasKnownHandlers, hasUnchangedRules } from '#engine/cluster/run-traits.ts';
-import type { ClusterEnvelope, ClusterHost, FinishedOperation } from '#engine/cluster/types.ts';
+import type { ClusterEnvelope, ClusterHost, FinishedOperation, World } from '#engine/cluster/types.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import type { Command, Operation, RequestTag } from '#raft/command.ts';
 import { votersOf } from '#raft/configuration.ts';
@@ -18,7 +18,7 @@ import {
   stepsDown,
   winsElection,
 } from '../story-step.ts';
-import { type CommandObstacle, findLeaderObstacle, listFaultSteps, type Need } from './obstacles.ts';
+import { type CommandObstacle, findLeaderObstacle, listFaultSteps, listReplyingHosts, type Need } from './obstacles.ts';
 
 /** One order to a client. Its tag tells it from other commands with the same text, and stays the same in retries. */
 export interface SentCommand extends RequestTag {
@@ -97,8 +97,8 @@ export class CommandTracker implements CommandRecord {
     return this.entries.find((entry) => holdsEntry(log, entry));
   }
 
-  /** Says what a leader needs its majority for. `inFlight` are messages that may still complete that majority. */
-  getNeed(leader: Server, inFlight: readonly ClusterEnvelope[] = []): Need {
+  /** Says what a leader needs its majority for. The messages in flight in `world` may still complete it. */
+  getNeed(leader: Server, world?: World): Need {
     const entry = this.findEntryOn(leader);
     const read = leader.reads.toArray().find(({ tag }) => this.isOwnTag(tag));
     const hasReplied = (follower: Address): boolean => {
@@ -106,10 +106,9 @@ export class CommandTracker implements CommandRecord {
       if (entry !== undefined) return (leader.matchIndex[follower] ?? 0) >= entry.index;
       return read !== undefined && (leader.rounds.answered[follower] ?? 0) >= read.round;
     };
-    const isReplying = (follower: Address): boolean =>
-      inFlight.some(({ from, to, doomed }) => from === follower && to === leader.id && !doomed);
+    const replying = world === undefined ? [] : listReplyingHosts(world, leader.id);
 
-    const replied = votersOf(leader.configuration).filter((voter) => hasReplied(voter) || isReplying(voter));
+    const replied = votersOf(leader.configuration).filter((voter) => hasReplied(voter) || replying.includes(voter));
     // Edited code and broken rules may reply without waiting for the disk.
     return { needsWrite: entry !== undefined && hasUnchangedRules(this.timeline.spec), replied };
   }

@@ -4,13 +4,13 @@ import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
 import { parseAddressOrThrow, parseMessageRef } from '#engine/cluster/names.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
+import { isLinkCut } from '#engine/simulation/links.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import type { EmphasisJson, FocusJson, StopJson } from '#scenario/types.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findNarratedSteps, type NarratedSteps } from '../narrated-steps.ts';
-import { isCut } from '../network.ts';
 import { findTrail, type MatchSearch, NO_TRAIL, type Trail } from '../trail.ts';
 import { listDecidingMessages, listDelivered } from './deciding-messages.ts';
 import { findLastActionStep, findReason, type Reason } from './reason.ts';
@@ -116,7 +116,7 @@ function listToldInFlight(
   const { timeline, step, topic, subject, emphasis } = view;
   const world = timeline.worldAt(step);
   // A message that a cut will stop has no arrow beyond the cut.
-  const underWay = messagesInFlight(world).filter(({ from, to }) => !isCut(world, from, to));
+  const underWay = messagesInFlight(world).filter(({ from, to }) => !isLinkCut(world, from, to));
 
   if (emphasis.messages !== undefined) {
     const named = emphasis.messages.flatMap((name) => parseMessageRef(name) ?? []);

@@ -1,6 +1,7 @@
 import type { RunStop } from '#analysis/questions/answer.ts';
 import type { HiddenValues } from '#analysis/questions/hidden-values.ts';
 import { groupBy } from '#base/arrays.ts';
+import { isLinkCut } from '#engine/simulation/links.ts';
 import type { Configuration, ServerId } from '#raft/configuration.ts';
 import type { ClusterView } from '#timeline/cluster-view.ts';
 import { findPartition } from '../network.ts';
@@ -22,7 +23,7 @@ export function findPremises(view: ClusterView, hidden: HiddenValues): Premises 
   const down = serverIds.filter((id) => view.host(id)?.up === false);
   const groups = findPartition(view.world);
   const cuts = serverIds
-    .map((from) => ({ from, to: serverIds.filter((to) => to !== from && view.isCut(from, to)) }))
+    .map((from) => ({ from, to: serverIds.filter((to) => to !== from && isLinkCut(view.world, from, to)) }))
     .filter(({ to }) => to.length > 0);
 
   return {

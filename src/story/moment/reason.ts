@@ -1,5 +1,6 @@
 import { findRaftState, listServerHosts } from '#engine/cluster/hosts.ts';
 import { ELECTION_TIMER, type Fact, isClientOrder, isEditOrder, type World } from '#engine/cluster/types.ts';
+import { isLinkCut } from '#engine/simulation/links.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { Order } from '#raft/command.ts';
 import type { Role, Server } from '#raft/server.ts';
@@ -9,7 +10,6 @@ import { isScaffoldingStep } from '#timeline/scaffolding.ts';
 import { StepMark } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { StoryFact } from '../facts/types.ts';
-import { isCut } from '../network.ts';
 import { getEmphasis, type Subject, type Topic } from './subject.ts';
 
 /** What has brought a moment's subject about, where no message shows it. */
@@ -183,8 +183,12 @@ function readChangedLinks(
 ): Reason | null {
   const [before, after, now] = listWorldsAround(timeline, actionStep, shownStep);
   const hasChanged = (from: Address, to: Address): boolean => {
-    const isCutNow = isCut(now, from, to);
-    return isCutNow === (kind === 'cut') && isCutNow === isCut(after, from, to) && isCutNow !== isCut(before, from, to);
+    const isCutNow = isLinkCut(now, from, to);
+    return (
+      isCutNow === (kind === 'cut') &&
+      isCutNow === isLinkCut(after, from, to) &&
+      isCutNow !== isLinkCut(before, from, to)
+    );
   };
 
   const servers = before.hosts.map(({ address }) => address).filter((address) => !isClient(address));

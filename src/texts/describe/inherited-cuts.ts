@@ -1,5 +1,6 @@
 import { listServerHosts } from '#engine/cluster/hosts.ts';
-import { findPartition, isCut } from '#story/network.ts';
+import { isLinkCut } from '#engine/simulation/links.ts';
+import { findPartition } from '#story/network.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { TextContext } from '../types.ts';
 import { formatHostList, formatPartitionGroups } from './events/event-context.ts';
@@ -25,7 +26,7 @@ export function describeInheritedCuts(
   const now = timeline.worldAt(step);
   const servers = listServerHosts(atFork).map(({ address }) => address);
   const cuts = servers
-    .map((from) => ({ from, to: servers.filter((to) => isCut(atFork, from, to) && isCut(now, from, to)) }))
+    .map((from) => ({ from, to: servers.filter((to) => isLinkCut(atFork, from, to) && isLinkCut(now, from, to)) }))
     .filter(({ to }) => to.length > 0);
   if (cuts.length === 0) return null;
 

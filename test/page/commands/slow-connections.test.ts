@@ -1,8 +1,8 @@
 import { act, render } from '@testing-library/react';
 import { createElement } from 'react';
 import { assert, expect, it } from 'vitest';
+import { findLink } from '#engine/simulation/links.ts';
 import { listCommands } from '#page/commands/commands.ts';
-import { findLink } from '#page/commands/topology.ts';
 import { Headline } from '#page/headline/headline.tsx';
 import { createCommandContext } from '#page/store/command.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';

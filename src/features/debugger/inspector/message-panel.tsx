@@ -1,10 +1,10 @@
 import { formatMs } from '#base/time.ts';
 import type { ClusterEnvelope, World } from '#engine/cluster/types.ts';
+import { findLink } from '#engine/simulation/links.ts';
 import type { Address, MessageRef } from '#engine/simulation/types.ts';
 import { formatMessageName } from '#engine/simulation/world.ts';
 import { type Field, listMessageFields } from '#page/cards/message-fields.ts';
 import { findMessageInFlight } from '#page/commands/message-commands.ts';
-import { findLink } from '#page/commands/topology.ts';
 import { InspectorHeader, NameValueSection } from '#page/controls/inspector/inspector-components.tsx';
 import { getHiddenValues } from '#page/scene/focus.ts';
 import { useAppState, useWorldAtCursor } from '#page/store/hooks.ts';

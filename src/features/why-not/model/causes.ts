@@ -5,6 +5,7 @@ import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import { findCurrentLeader } from '#engine/cluster/leader.ts';
 import { type ClusterAction, isClientOrder } from '#engine/cluster/types.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
+import { areConnected, isLinkOpen } from '#engine/simulation/links.ts';
 import { getActionPlan, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
 import { isQuorum, type ServerId } from '#raft/configuration.ts';
 import { FLAG_NAMES } from '#raft/switches.ts';
@@ -173,14 +174,13 @@ function describeDisturbers(
     // A server does hear a leader over a link that comes and goes.
     const flaps = (id: ServerId): boolean =>
       observation.flapping.some(({ pair }) => pair.includes(id) && pair.includes(server));
-    const isUnheard = (id: ServerId): boolean => view.isCut(id, server) && !flaps(id);
+    const isUnheard = (id: ServerId): boolean => !isLinkOpen(view.world, id, server) && !flaps(id);
     const leaders = view.serverIds.filter((id) => isUnheard(id) && own.some(({ leader }) => leader === id));
     if (own.filter(({ leader }) => leaders.includes(leader)).length > 1) return [{ key: 'deaf', server, leaders }];
 
     const configuration = view.server(server)?.configuration;
     const heard = view.serverIds.filter(
-      (id) =>
-        id === server || (view.isRunning(id) && (flaps(id) || (!view.isCut(id, server) && !view.isCut(server, id)))),
+      (id) => id === server || (view.isRunning(id) && (flaps(id) || areConnected(view.world, id, server))),
     );
     const isHopeless =
       configuration !== undefined && view.spec.rules?.win === undefined && !isQuorum(configuration, heard);
@@ -281,7 +281,7 @@ function getTransferTargetState(view: ClusterView, leader: ServerId, to: ServerI
   if (!host.up) return 'crashed';
   if (host.paused) return 'frozen';
   if (host.diskSpeed === 'hangs') return 'hanging';
-  return view.isCut(leader, to) || view.isCut(to, leader) ? 'cutOff' : 'running';
+  return areConnected(view.world, leader, to) ? 'running' : 'cutOff';
 }
 
 function describeOverload({ view, steady }: Evidence): OutageCause | null {

@@ -1,6 +1,7 @@
 import { hasEntry } from '#analysis/logs/entry-copies.ts';
 import type { Job } from '#base/job.ts';
 import type { World } from '#engine/cluster/types.ts';
+import { isLinkCut, isLinkOpen } from '#engine/simulation/links.ts';
 import type { WhyNotCondition } from '#languages/driver/model/preconditions/condition.ts';
 import { ClusterView } from '#timeline/cluster-view.ts';
 import { type Timeline, WAYPOINT_INTERVAL_STEPS } from '#timeline/timeline.ts';
@@ -59,7 +60,7 @@ function readFact(view: ClusterView, { claim, holds, onceLeader }: WhyNotConditi
       return host?.up === true ? host.paused : 'crashed';
     }
     case 'linked':
-      return view.isCut(claim.from, claim.to) ? 'cut' : view.isOpen(claim.from, claim.to);
+      return isLinkCut(view.world, claim.from, claim.to) ? 'cut' : isLinkOpen(view.world, claim.from, claim.to);
     case 'leads':
       // An unmet claim is about the next leader, whom the answer chooses.
       return holds ? server?.role === 'leader' : undefined;

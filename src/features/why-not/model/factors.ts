@@ -17,6 +17,7 @@ import {
 } from '#engine/cluster/types.ts';
 import { CUSTOM_RULE_NAMES, type CustomRuleName } from '#engine/custom-rules/definitions.ts';
 import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '#engine/simulation/clock.ts';
+import { isLinkCut } from '#engine/simulation/links.ts';
 import { getActionPlan, listTakenActionsUnexpanded } from '#engine/simulation/plan.ts';
 import { EventQueue } from '#engine/simulation/queue.ts';
 import { type Address, isClient, LEADER_PLACEHOLDER, MutableHost, type NetworkLink } from '#engine/simulation/types.ts';
@@ -232,11 +233,13 @@ function listDirections([one, other]: ServerPair): { readonly from: Address; rea
 /** A partition is one fault. Healing only a part of it may leave servers that keep deposing each other's leaders. */
 function undoPartition(view: ClusterView): Intervention[] {
   const { serverIds } = view;
-  const pairs = listPairs(view).filter(([one, other]) => !isClient(other) && view.isCut(one, other));
+  const pairs = listPairs(view).filter(([one, other]) => !isClient(other) && isLinkCut(view.world, one, other));
   const getSide = (server: ServerId): string =>
-    serverIds.filter((other) => other === server || !view.isCut(server, other)).join();
+    serverIds.filter((other) => other === server || !isLinkCut(view.world, server, other)).join();
   const hasSides = serverIds.every((one) =>
-    serverIds.every((other) => one === other || view.isCut(one, other) === (getSide(one) !== getSide(other))),
+    serverIds.every(
+      (other) => one === other || isLinkCut(view.world, one, other) === (getSide(one) !== getSide(other)),
+    ),
   );
   const actions = pairs.flatMap(listDirections).map((ends) => ({ do: 'heal', ...ends }) as const);
   return hasSides && pairs.length > 1 ? [byActions({ kind: 'partition', pairs }, actions)] : [];
@@ -245,7 +248,7 @@ function undoPartition(view: ClusterView): Intervention[] {
 /** Both directions of a link count as one fault. */
 function undoCuts(view: ClusterView): Intervention[] {
   return listPairs(view).flatMap((pair) => {
-    const cut = listDirections(pair).filter(({ from, to }) => view.isCut(from, to));
+    const cut = listDirections(pair).filter(({ from, to }) => isLinkCut(view.world, from, to));
     const actions = cut.map((ends) => ({ do: 'heal', ...ends }) as const);
     return cut.length === 0 ? [] : [byActions({ kind: 'cut', pair }, actions)];
   });

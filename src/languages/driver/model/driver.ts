@@ -19,6 +19,7 @@ import {
   type World,
 } from '#engine/cluster/types.ts';
 import { isSameMessage } from '#engine/simulation/choice.ts';
+import { isLinkCut, isLinkOpen } from '#engine/simulation/links.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
 import { toMessageRef } from '#engine/simulation/world.ts';
 import type { Configuration, ServerId } from '#raft/configuration.ts';
@@ -27,7 +28,7 @@ import { findVoteObjection } from '#raft/rules/votes.ts';
 import { type Leader, peersOf, type Server } from '#raft/server.ts';
 import { interpreterPort } from '#scenario/code.ts';
 import { LIMITS } from '#scenario/schema/schema.ts';
-import { ClusterView, TOTAL_LOSS_PPM } from '#timeline/cluster-view.ts';
+import { ClusterView } from '#timeline/cluster-view.ts';
 import { CommitHistory, type CommitPoint } from '#timeline/commitments.ts';
 import { KnownEntries, type KnownEntry } from './entries.ts';
 import { InstructionError } from './instruction-error.ts';
@@ -309,8 +310,7 @@ export class ScriptDriver extends RunDriver {
   }
 
   isOpen(from: Address, to: Address): boolean {
-    const { cut, lossPpm } = at(this.run.links, this.run.linkIndex(from, to));
-    return !cut && lossPpm < TOTAL_LOSS_PPM;
+    return isLinkOpen(this.run, from, to);
   }
 
   canSend(server: ServerId, other: ServerId): boolean {
@@ -324,12 +324,11 @@ export class ScriptDriver extends RunDriver {
 
   /** Says which crashes, pauses, cuts and losses keep a server from talking to these others. Empty if there are none. */
   explainUnreachable(server: ServerId, ...others: readonly ServerId[]): Remark[] {
-    const isCut = (from: ServerId, to: ServerId): boolean => at(this.run.links, this.run.linkIndex(from, to)).cut;
     const findFault = (other: ServerId) => {
       if (!this.run.host(other).up) return 'haveCrashed';
       if (!this.isRunning(other)) return 'areFrozen';
-      if (!this.isOpen(server, other)) return isCut(server, other) ? 'cannotReach' : 'requestsAreLost';
-      return isCut(other, server) ? 'cannotReply' : 'repliesAreLost';
+      if (!this.isOpen(server, other)) return isLinkCut(this.run, server, other) ? 'cannotReach' : 'requestsAreLost';
+      return isLinkCut(this.run, other, server) ? 'cannotReply' : 'repliesAreLost';
     };
 
     const unreachable = others.filter((other) => other <= this.run.serverCount && !this.reaches(server, other));

@@ -144,7 +144,7 @@ export const PRESENT_FACTS: readonly MessageFact<Moment>[] = [
   fact(conditions.linkCut, (at, { from, to }) => at.link(from, to)?.cut === true),
   fact(conditions.linked, (at, { from, to }) => at.reaches(from, to)),
   fact(conditions.linkLosesAll, (at, { from, to }) => at.link(from, to)?.lossPpm === 1_000_000),
-  fact(transferTarget.cutOff, (at, { leader, to }) => isCut(at, leader, to)),
+  fact(transferTarget.cutOff, (at, { leader, to }) => !at.reaches(leader, to) || !at.reaches(to, leader)),
   fact(CUTS, (at, _, { connections }) => listPairs(connections).every(({ one, other }) => isCut(at, one, other))),
   fact(
     CUTS,

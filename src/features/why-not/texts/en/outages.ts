@@ -92,7 +92,7 @@ const causes = {
     crashed: '{to} has crashed',
     frozen: '{to} is frozen',
     hanging: '{to}’s disk has stalled',
-    cutOff: 'the connection between {leader} and {to} is cut',
+    cutOff: '{leader} has no two-way connection to {to}',
   },
   overload:
     'Commands arrive {times} times as fast as a leader can answer them: one every {everyUs}, and each takes {workUs}.',

@@ -78,7 +78,7 @@ const causes = {
     crashed: '{to} 已崩溃',
     frozen: '{to} 已暂停',
     hanging: '{to} 的磁盘卡住了',
-    cutOff: '{leader} 和 {to} 之间的连接已切断',
+    cutOff: '{leader} 与 {to} 之间无法双向通信',
   },
   overload: '命令到达的速度是领导者应答速度的 {times} 倍：每 {everyUs} 一条，而每条需要 {workUs}。',
   alsoCut: '此外，{connections}在一个或两个方向上被切断了。',

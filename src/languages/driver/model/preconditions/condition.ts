@@ -3,6 +3,7 @@ import type { TaggedUnion } from '#base/variants.ts';
 import { BROKEN_BY_FORCED_ANSWER } from '#engine/broken-rules/forced-answer.ts';
 import type { ClusterAction, ClusterEnvelope, WireMessage } from '#engine/cluster/types.ts';
 import { BROKEN_BY_CUSTOM_RULE } from '#engine/custom-rules/definitions.ts';
+import { isLinkCut, isLinkOpen } from '#engine/simulation/links.ts';
 import type { Address, MessageRef } from '#engine/simulation/types.ts';
 import type { ServerId } from '#raft/configuration.ts';
 import type { RuleName } from '#raft/rules/catalog.ts';
@@ -222,11 +223,11 @@ export function serverRunningCondition(view: ClusterView, server: ServerId): Why
   );
 }
 
-/** The condition that the link in this direction is not cut. */
+/** The condition that the link in this direction works. */
 export function linkOpenCondition(view: ClusterView, from: Address, to: Address): WhyNotCondition {
   const claim = { key: 'linked', from, to } as const;
-  if (view.isOpen(from, to)) return createCondition(claim, null, true);
-  if (view.isCut(from, to))
+  if (isLinkOpen(view.world, from, to)) return createCondition(claim, null, true);
+  if (isLinkCut(view.world, from, to))
     return createCondition(claim, null, false, { next: [{ kind: 'act', actions: [{ do: 'heal', from, to }] }] });
   const repair = { do: 'setLink', from, to, change: { lossPpm: 0 } } as const;
   return createCondition({ ...claim, losesAll: true }, null, false, { next: [{ kind: 'act', actions: [repair] }] });
