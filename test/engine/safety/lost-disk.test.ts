@@ -1,10 +1,11 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { openClusterRun } from '#engine/cluster/cluster.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '#engine/cluster/types.ts';
 import type { InvariantName } from '#engine/safety/invariants.ts';
 import { createInvariantMonitor } from '#engine/safety/monitor.ts';
 import { runSwarm } from '#engine/safety/swarm/swarm.ts';
 import { manualCluster } from '../../raft/test-cluster.ts';
+import { playLink } from '../../story/link-runs.ts';
 
 /** The invariants that a lost disk violates later if the server votes again immediately. */
 const FATAL: readonly InvariantName[] = ['electionSafety', 'leaderCompleteness', 'stateMachineSafety'];
@@ -47,4 +48,26 @@ test.each([true, false])('a wiped server follows catchUpBeforeVote as an action 
   stage.act({ do: 'setSwitches', server: 2, switches: { catchUpBeforeVote: isOn } }).wipe(2);
 
   expect(stage.elect(3, 2).leaders).toEqual(isOn ? [] : [3]);
+});
+
+describe('a removed server that loses its disk', () => {
+  const REMOVAL = 'servers=3&membership=single&do=set-x-1@400ms,remove-server-S3@500ms';
+  const listViolations = (actions: string) =>
+    playLink(`${REMOVAL},${actions}`, 1000).violations.map(({ clause, atUs }) => [clause, atUs / 1000]);
+
+  test('violates nothing while it stays away', () => {
+    expect(listViolations('wipe-S3@600ms,wipe-S3@700ms')).toEqual([]);
+  });
+
+  test('violates “Terms and votes” once, when it comes back under its name', () => {
+    const actions = 'wipe-S3@600ms,wipe-S3@650ms,restart-S3@700ms,crash-S3@710ms,restart-S3@720ms,crash-S3@730ms';
+    expect(listViolations(actions)).toEqual([['termLostWithDisk', 700]]);
+  });
+
+  test.each([
+    ['its removal is not committed', 'wipe-S3@501ms', 501],
+    ['it is being added again', 'add-server-S3@600ms,wipe-S3@601ms', 601],
+  ])('violates it at once if %s', (_, actions, atMs) => {
+    expect(listViolations(actions)).toEqual([['termLostWithDisk', atMs]]);
+  });
 });

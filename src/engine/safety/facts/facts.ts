@@ -21,6 +21,11 @@ export interface CommittedEntry {
   readonly highestIndex: number;
 }
 
+export interface TermAndVote {
+  readonly currentTerm: number;
+  readonly votedFor: ServerId | null;
+}
+
 /** A server's application of an entry to its state machine. */
 export interface AppliedEntry {
   readonly entry: Entry;
@@ -54,6 +59,7 @@ const KINDS = [
   'leaders',
   'votes',
   'staleVotes',
+  'forgotten',
   'entries',
   'applied',
   'appliedBelowSnapshot',
@@ -95,6 +101,8 @@ export class MonitorFacts {
   readonly votes = new VoteHistory();
   /** The term of each vote that a candidate counted in a later term, by `candidate:term:voter`. */
   readonly staleVotes = new RewindableMap<string, number>();
+  /** What a removed server has lost with its disk, by server. Null once that server has restarted. */
+  readonly forgotten = new RewindableMap<ServerId, TermAndVote | null>();
   readonly entries = new SeenEntries();
   /**
    * The entry that was first applied at each index, and by which server; log index 1 is at position 0. Null for indexes

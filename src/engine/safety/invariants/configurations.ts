@@ -4,6 +4,7 @@ import {
   differingVoters,
   isQuorum,
   membersOf,
+  type ServerId,
   sameConfiguration,
   union,
 } from '#raft/configuration.ts';
@@ -12,6 +13,8 @@ import type { Server } from '#raft/server.ts';
 import { formatConfiguration } from '../../cluster/command-text.ts';
 import { getRaftState } from '../../cluster/hosts.ts';
 import type { ServerChange } from '../change.ts';
+import { logHoldsEntry } from '../facts/elections.ts';
+import type { MonitorFacts } from '../facts/facts.ts';
 import type { InvariantClause, InvariantTable, ViolationReporter } from '../invariant.ts';
 import { isEntryOnDisk } from './disks.ts';
 
@@ -177,4 +180,19 @@ export function getEffectiveConfiguration({
 }: Server): Configuration {
   const known = configurationIndex <= log.baseIndex ? baseConfiguration : configurationAt(log, configurationIndex);
   return known === configuration ? known : latestConfiguration(log, log.lastIndex, baseConfiguration).configuration;
+}
+
+/** Whether the committed configuration lacks a server, and no log with that configuration is adding it again. */
+export function hasLeftCluster(id: ServerId, hosts: ServerChange['hosts'], { committed }: MonitorFacts): boolean {
+  const last = committed.highestRequiredFor(Infinity);
+  if (last === null) return false;
+
+  const holders = hosts
+    .flatMap((host) => getRaftState(host) ?? [])
+    .filter(({ log }) => logHoldsEntry(log, last.index, last.entryTerm));
+  const hasMember = ({ log, baseConfiguration }: Server): boolean =>
+    [last.index, log.lastIndex].some((upTo) =>
+      membersOf(latestConfiguration(log, upTo, baseConfiguration).configuration).includes(id),
+    );
+  return holders.length > 0 && !holders.some(hasMember);
 }

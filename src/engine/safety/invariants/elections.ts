@@ -1,9 +1,10 @@
 import { isQuorum, type ServerId } from '#raft/configuration.ts';
-import type { Server } from '#raft/server.ts';
+import type { Durable, Server } from '#raft/server.ts';
 import { getRaftState } from '../../cluster/hosts.ts';
 import { hasWonElection, type ServerChange } from '../change.ts';
+import type { MonitorFacts, TermAndVote } from '../facts/facts.ts';
 import type { InvariantTable, ViolationReporter } from '../invariant.ts';
-import { getEffectiveConfiguration } from './configurations.ts';
+import { getEffectiveConfiguration, hasLeftCluster } from './configurations.ts';
 
 /** Invariants about terms, votes and leaders. */
 export const ELECTION_INVARIANTS = {
@@ -61,14 +62,15 @@ export const ELECTION_INVARIANTS = {
      * Checks memory while the server is up, the disk always, and memory against disk on a restart. Persisted votes are
      * also recorded here, because a wiped disk loses them.
      */
-    check({ before, after, was, is, ran, step }, { votes }, report) {
+    check(change, facts, report) {
+      const { before, after, was, is, ran } = change;
+      const { votes } = facts;
       if (ran) checkTermAndVote('memory', is.id, was, is, report);
       else if (after.disk !== null) checkRestart(is.id, after.disk, is, report);
+      if (!before.up) checkReturn(change, facts, report);
       const { disk } = after;
       if (disk === before.disk || disk === null || before.disk === null) return;
-      // Skip the check for a wipe that the server knows of: it does not rely on the term or vote that it has lost.
-      const wasEmptied = disk.mayVote === 'onceCaughtUp' && before.disk.mayVote !== 'onceCaughtUp';
-      if (!wasEmptied) checkTermAndVote('disk', is.id, before.disk, disk, report, step?.action?.do === 'wipe');
+      checkDisk(change, before.disk, disk, facts, report);
       if (disk.votedFor === null) return;
       const other = votes.findOtherCandidate(is.id, disk.currentTerm, disk.votedFor);
       votes.add(is.id, disk.currentTerm, disk.votedFor);
@@ -77,9 +79,29 @@ export const ELECTION_INVARIANTS = {
   },
 } as const satisfies InvariantTable;
 
-interface TermAndVote {
-  readonly currentTerm: number;
-  readonly votedFor: ServerId | null;
+function checkDisk(
+  change: ServerChange,
+  was: Durable,
+  is: Durable,
+  facts: MonitorFacts,
+  report: ViolationReporter,
+): void {
+  // Skip the check for a wipe that the server knows of: it does not rely on the term or vote that it has lost.
+  if (is.mayVote === 'onceCaughtUp' && was.mayVote !== 'onceCaughtUp') return;
+
+  const { id } = change.is;
+  const isWipe = change.step?.action?.do === 'wipe';
+  if (isWipe && was.currentTerm > 0 && hasLeftCluster(id, change.hosts, facts)) facts.forgotten.set(id, was);
+  else checkTermAndVote('disk', id, was, is, report, isWipe);
+}
+
+/** A removed server may discard its disk. What it has forgotten counts only if it comes back under its name. */
+function checkReturn({ after, is }: ServerChange, { forgotten }: MonitorFacts, report: ViolationReporter): void {
+  const lost = after.up ? (forgotten.at(is.id) ?? null) : null;
+  if (lost === null) return;
+
+  forgotten.set(is.id, null);
+  checkTermAndVote('disk', is.id, lost, is, report, true);
 }
 
 function checkTermAndVote(

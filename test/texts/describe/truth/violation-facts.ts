@@ -172,7 +172,13 @@ const FINDINGS: { readonly [Name in InvariantName]?: readonly MessageFact<Eviden
     ),
   ],
   termsAndVotes: [
-    fact([findings.termDecreased, findings.termLostWithDisk], (at, { first, currentTermBefore, currentTerm }) =>
+    // A removed server is reported when it restarts, which may be long after the wipe.
+    fact(findings.termLostWithDisk, (at, { first, currentTermBefore, currentTerm }) =>
+      at.past.some(
+        ({ was, is }) => is.id === first && was.currentTerm === currentTermBefore && is.currentTerm === currentTerm,
+      ),
+    ),
+    fact(findings.termDecreased, (at, { first, currentTermBefore, currentTerm }) =>
       does(at, first, ({ was, is }) => was.currentTerm === currentTermBefore && is.currentTerm === currentTerm),
     ),
     fact(
