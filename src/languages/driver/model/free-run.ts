@@ -26,6 +26,8 @@ export interface FreeRun<Observer> {
   /** The servers that have started an election or a pre-vote when their timer fired, in that order. */
   readonly timedOut: ReadonlySet<ServerId>;
   readonly hasLeaderChanged: boolean;
+  /** The servers that have won an election. */
+  readonly winners: ReadonlySet<ServerId>;
   /** `restless`: leaders or logs were still changing at the time limit. */
   readonly ending: 'observed' | 'quiet' | 'restless';
 }
@@ -134,6 +136,7 @@ function* runCopy<Observer extends FreeRunObserver>(
   const quietUs = quietTimeouts * engine.spec.electionTimeout.highUs;
   const limitUs = run.nowUs + RESTLESS_FACTOR * quietUs;
   const timedOut = new Set<ServerId>();
+  const winners = new Set<ServerId>();
   let hasLeaderChanged = false;
   let changedUs = run.nowUs;
 
@@ -143,10 +146,11 @@ function* runCopy<Observer extends FreeRunObserver>(
     if (before !== null && after !== null) {
       const changesLeader = (before.role === 'leader') !== (after.role === 'leader');
       hasLeaderChanged ||= changesLeader;
+      if (changesLeader && after.role === 'leader') winners.add(after.id);
       if (changesLeader || hasReplicated(before, after)) changedUs = run.nowUs;
       if (after.role !== 'follower' && hasFiredElectionTimer(run)) timedOut.add(after.id);
     }
-    if (observer.observe(run)) return { observer, run, timedOut, hasLeaderChanged, ending: 'observed' };
+    if (observer.observe(run)) return { observer, run, timedOut, hasLeaderChanged, winners, ending: 'observed' };
 
     if (++trials.freeRunEvents % EVENTS_PER_SLICE === 0) {
       trials.check();
@@ -155,7 +159,7 @@ function* runCopy<Observer extends FreeRunObserver>(
   }
 
   const ending = changedUs + quietUs <= limitUs ? 'quiet' : 'restless';
-  return { observer, run, timedOut, hasLeaderChanged, ending };
+  return { observer, run, timedOut, hasLeaderChanged, winners, ending };
 }
 
 export function hasFiredElectionTimer({ events }: ClusterRun): boolean {

@@ -228,7 +228,8 @@ type RemarkKey =
   | 'briefPause'
   | 'nobodyWillWin'
   | 'willWin'
-  | 'mayWin';
+  | 'mayWin'
+  | 'onlyPossibleWinner';
 
 /** The answer to a yes-or-no question. `depends` means that both can happen. */
 export type Answer = 'yes' | 'no' | 'depends' | 'unknown';

@@ -580,4 +580,5 @@ export const REMARK_CHECKS: Record<Remark['key'], Check | typeof ANSWER> = {
   nobodyWillWin: ANSWER,
   willWin: ANSWER,
   mayWin: ANSWER,
+  onlyPossibleWinner: ANSWER,
 };

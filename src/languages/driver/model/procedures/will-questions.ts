@@ -101,13 +101,25 @@ export function* answerForecast(driver: ScriptDriver, line: readonly Clause[]): 
   const keys = { yes: willHappen, no: 'willNotHappen', depends: 'mayHappen', unknown: 'futureUnknown' } as const;
   let reasons = answer === 'no' ? explainObstacle(driver, line) : [];
   if (answer === 'no' && reasons.length === 0) reasons = explainMissingOwnEntry(driver, line, runs);
-  if (reasons.length === 0) driver.remarks.push({ key: keys[answer] }, ...start.remarks);
+  const verdict = (answer === 'depends' ? explainSoleWinner(line, runs) : null) ?? { key: keys[answer] };
+  if (reasons.length === 0) driver.remarks.push(verdict, ...start.remarks);
   else driver.remarks.push({ key: 'isPrevented' }, ...start.remarks, ...reasons, { key: 'inNoTrialRun' });
 
   driver.remarks.push(...explainAssumptions(driver));
   if (answer === 'yes') driver.remarks.push(...explainOwnEntries(driver, line));
   driver.answers.push(answer);
   return true;
+}
+
+/** Answers a question about a server's election if no trial run has another winner, so that it has no rival to outrun. */
+function explainSoleWinner(line: readonly Clause[], runs: readonly FreeRun<GoalObserver>[]): Remark | null {
+  const [asked, ...more] = line.flatMap(({ instructions }) => instructions);
+  if (asked?.kind !== 'elect' || more.length > 0) return null;
+
+  const isWonOrLeaderless = ({ winners, ending }: FreeRun<GoalObserver>): boolean =>
+    ending === 'observed' ? winners.size === 1 && winners.has(asked.server) : winners.size === 0;
+  const hasBoth = runs.some(({ winners }) => winners.size > 0) && runs.some(({ winners }) => winners.size === 0);
+  return hasBoth && runs.every(isWonOrLeaderless) ? { key: 'onlyPossibleWinner', others: [asked.server] } : null;
 }
 
 /** Whether the line asks what "the leader" will send, and there is none. */
@@ -500,9 +512,10 @@ class FirstWinnerObserver implements FreeRunObserver {
 export function* answerWhoWillWin(driver: ScriptDriver): Job {
   const runs = yield* runFreely(driver, OPTIONS, () => new FirstWinnerObserver());
   const others = driver.servers.filter((server) => runs.some(({ observer }) => observer.winner === server));
-  const isCertain = others.length === 1 && runs.every(({ observer }) => observer.winner !== null);
+  const isAlwaysWon = runs.every(({ observer }) => observer.winner !== null);
 
   if (others.length === 0) driver.remarks.push({ key: 'nobodyWillWin' });
-  else driver.remarks.push({ key: isCertain ? 'willWin' : 'mayWin', others });
+  else if (others.length > 1) driver.remarks.push({ key: 'mayWin', others });
+  else driver.remarks.push({ key: isAlwaysWon ? 'willWin' : 'onlyPossibleWinner', others });
   driver.remarks.push(...explainAssumptions(driver));
 }

@@ -273,6 +273,8 @@ const scriptTexts = {
     nobodyWillWin: 'No server won an election in the trial runs in which the cluster ran by itself.',
     willWin: '{others} won in every trial run in which the cluster ran by itself.',
     mayWin: 'That depends on whose election timer runs out first. {others} won in some of the trial runs.',
+    onlyPossibleWinner:
+      'Either {others} wins, or no server does. {others} won in some trial runs, and no server won in the others.',
   },
   logs: {
     /** A range of indexes. */

@@ -255,6 +255,8 @@ const scriptTexts = {
     nobodyWillWin: '让集群自行运行，试运行中没有服务器赢得选举。',
     willWin: '让集群自行运行，每次试运行都是 {others} 当选。',
     mayWin: '这取决于谁的选举定时器先到期。{others} 在部分试运行中当选。',
+    onlyPossibleWinner:
+      '要么 {others} 当选，要么没有服务器当选。{others} 在部分试运行中当选，其余试运行中没有服务器当选。',
   },
   logs: {
     entries: '条目 {range}',
