@@ -14,7 +14,17 @@ import { MIN_ENTRIES_BEHIND } from './facts.ts';
 /** These pass with the next messages or the next election. */
 const PASSING_REASONS = ['newerTerm', 'voted', 'refused', 'writing', 'awaited'] as const;
 const LASTING_REASONS = [
-  ...(['newerLog', 'overruled', 'crashed', 'neverStarted', 'frozen', 'cutOff', 'hanging', 'emptied'] as const),
+  ...([
+    'cutOffWithNewerLog',
+    'newerLog',
+    'overruled',
+    'crashed',
+    'neverStarted',
+    'frozen',
+    'cutOff',
+    'hanging',
+    'emptied',
+  ] as const),
   ...(['leads', 'hearsLeader', 'restarted', 'held', 'snapshot', 'behind'] as const),
 ];
 type AbsenceReason = (typeof PASSING_REASONS | typeof LASTING_REASONS)[number];
@@ -73,6 +83,8 @@ function findAbsenceReason(view: ClusterView, part: WhyNotCondition): AbsenceRea
   const objections = unmet.flatMap(({ claim }) => toAbsenceReason(view, claim) ?? []);
   // A server that is down refuses nobody, whatever its log.
   const objection = objections.find((reason) => reason === 'crashed' || reason === 'frozen') ?? objections[0];
+  // The remedy has to remove both: the candidate can catch up only once the link works.
+  if (objection === 'newerLog' && objections.includes('cutOff')) return 'cutOffWithNewerLog';
   if (objection !== undefined) return objection;
 
   // Nothing forbids the reply, so it is only late.

@@ -99,3 +99,11 @@ it('keeps all that was tried in the JSON, and gives a cluster that works again n
   );
   expect(await ask('3s')).toMatchObject({ cause: null, pastOutage: { fromUs: 300_000, untilUs: 2_000_000 } });
 });
+
+it('names the cut that its remedy heals, although the candidate’s log is behind too', async () => {
+  const link = '#/run?servers=5&do=set-x-1@300ms,cut-off-S3@400ms,set-y-2@410ms,crash-S5@500ms';
+  const [, reason, remedy] = (await runCliInMemory(`why ${link} --at 900ms --about S3`)).output.split('\n');
+
+  expect(reason).toContain('S3 has no two-way connection to S1, S2 and S4, whose logs are also more up to date');
+  expect(remedy).toContain('heal the partition');
+});

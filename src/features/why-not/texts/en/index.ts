@@ -50,6 +50,8 @@ const quorum = {
   jointShare: '{oldNeeded} of {oldAll} old and {needed} of {all} new servers',
   betweenAbsences: ', and ',
   absences: {
+    cutOffWithNewerLog:
+      '{server} has no two-way connection to {names}, whose {count:log is|logs are} also more up to date',
     newerLog: '{names} {count:has a more up-to-date log|have more up-to-date logs} than {server}',
     overruled: '{names} {count:refuses|refuse} {server} where Raft would not',
     crashed: '{names} {count:has|have} crashed',

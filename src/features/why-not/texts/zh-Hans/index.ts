@@ -50,6 +50,7 @@ const quorum = {
   jointShare: '旧配置 {oldAll} 台中 {oldNeeded} 台和新配置 {all} 台中 {needed} 台',
   betweenAbsences: '，而且',
   absences: {
+    cutOffWithNewerLog: '{names} 无法与 {server} 双向通信，日志也比 {server} 的新',
     newerLog: '{names} 的日志比 {server} 的新',
     overruled: '{names} 拒绝了 {server}，按 Raft 本不会拒绝',
     crashed: '{names} 已崩溃',

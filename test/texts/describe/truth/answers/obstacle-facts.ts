@@ -87,6 +87,11 @@ export const OBSTACLE_FACTS: readonly MessageFact<Moment>[] = [
 
   // Who does not count
   factAboutEach(absences.newerLog, (at, other, { server }) => at.hasNewerLog(other, server)),
+  factAboutEach(
+    absences.cutOffWithNewerLog,
+    (at, other, { server }) =>
+      at.hasNewerLog(other, server) && (!at.reaches(server, other) || !at.reaches(other, server)),
+  ),
   fact(absences.overruled, ({ spec }) => spec.rules !== undefined || spec.broken.length > 0),
   factAboutEach(absences.cutOff, (at, other, { server }) => !at.reaches(server, other) || !at.reaches(other, server)),
   factAboutEach(absences.hanging, (at, id) => at.host(id)?.diskSpeed === 'hangs'),
