@@ -161,6 +161,7 @@ const conditions = {
   lessAcknowledged: '{leader} knows only that {server} stores everything up to index {matchIndex}.',
   written: 'Index {index} is on {server}’s disk.',
   notWritten: 'Index {index} is not on {server}’s disk yet.',
+  notAppended: '{server} has to append a new entry at index {index} and write it to disk.',
   isSentTo: '{leader} sends its entries to {server}.',
   isOutside: '{server} is not in {leader}’s configuration, so it does not receive entries.',
   arrived: '{leader}’s next request has to reach {server} and get a reply.',

@@ -156,6 +156,7 @@ const conditions = {
   lessAcknowledged: '{leader} 只知道 {server} 存有到索引 {matchIndex} 的一切。',
   written: '索引 {index} 已写入 {server} 的磁盘。',
   notWritten: '索引 {index} 尚未写入 {server} 的磁盘。',
+  notAppended: '{server} 须在索引 {index} 追加一个新条目，并把它写入磁盘。',
   isSentTo: '{leader} 向 {server} 发送条目。',
   isOutside: '{server} 不在 {leader} 的配置中，所以收不到条目。',
   arrived: '{leader} 接下来发给 {server} 的内容还须到达并得到应答。',

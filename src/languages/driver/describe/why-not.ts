@@ -117,7 +117,7 @@ const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
     return halves.length === 1 ? 'notStored' : 'notStoredByBoth';
   },
   acknowledged: ({ matchIndex }) => (matchIndex === 0 ? 'nothingAcknowledged' : 'lessAcknowledged'),
-  written: 'notWritten',
+  written: ({ isUnappended }) => (isUnappended ? 'notAppended' : 'notWritten'),
   isSentTo: 'isOutside',
   arrived: 'arrived',
   committed: 'lessCommitted',

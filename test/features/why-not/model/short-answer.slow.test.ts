@@ -107,3 +107,11 @@ it('names the cut that its remedy heals, although the candidate’s log is behin
   expect(reason).toContain('S3 has no two-way connection to S1, S2 and S4, whose logs are also more up to date');
   expect(remedy).toContain('heal the partition');
 });
+
+it('does not wait for the disk write of an entry that the leader has not appended', async () => {
+  const scenario = { servers: withLogs([2], [2], []), actions: [electS2] };
+  const { output } = await runCliInMemory('why a.json --at 300ms --about 1', { 'a.json': scenario });
+
+  expect(output).toContain('S2 has to append a new entry at index 2 and write it to disk.');
+  expect(output).not.toContain('disk yet');
+});

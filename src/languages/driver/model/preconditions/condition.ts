@@ -115,8 +115,8 @@ interface ConditionClaims {
     chosen: readonly ServerId[] | null;
   };
   acknowledged: { server: ServerId; leader: ServerId; index: number; matchIndex: number };
-  /** The entry is on the leader's own disk. */
-  written: { server: ServerId; index: number; durableIndex: number };
+  /** The entry is on the leader's own disk. With `isUnappended`, it is the one that the leader has to append next. */
+  written: { server: ServerId; index: number; durableIndex: number; isUnappended?: true };
   /** The leader sends entries to this server. */
   isSentTo: { server: ServerId; leader: ServerId };
   /** The leader's request has arrived, and the response has come back. */

@@ -89,7 +89,14 @@ function acknowledgedCondition(
 ): WhyNotCondition {
   const matchIndex = storedBy(leader, id);
   if (id === leader.id) {
-    const claim = { key: 'written', server: id, index, durableIndex: matchIndex } as const;
+    const isUnappended = index > leader.log.lastIndex;
+    const claim = {
+      key: 'written',
+      server: id,
+      index,
+      durableIndex: matchIndex,
+      ...(isUnappended && { isUnappended }),
+    } as const;
     const next = leadership.isActual ? findPendingWriteRemedy(view, id) : [];
     return createCondition(claim, 'leaderCountsAsVoter', matchIndex >= index, { next });
   }

@@ -112,6 +112,7 @@ export const ENTRY_FACTS: readonly MessageFact<Answer>[] = [
   ),
   fact(conditions.written, (at, { index, server }) => isOnDisk(at, server, index)),
   fact(conditions.notWritten, (at, { index, server }) => !isOnDisk(at, server, index)),
+  fact(conditions.notAppended, (at, { index, server }) => asLeader(at, server, ({ log }) => log.lastIndex < index)),
 
   // Whether it gets there
   fact(conditions.isSentTo, (at, { leader: id, server: to }) => asLeader(at, id, (leader) => isMember(leader, to))),
