@@ -28,7 +28,7 @@ export function listValueCommands(mark: DrawnMark, { store, texts, name }: Comma
   if ('problem' in value || 'problem' in change) return [];
 
   const labels = texts.markCard;
-  const others = store.breakpoints.filter(({ trigger }) => trigger.stored.source !== change.query.source);
+  const others = store.breakpoints.filter(({ trigger }) => trigger.condition !== change.query.source);
   const isSet = store.breakpoints.some((breakpoint) => breakpoint.isOn && !others.includes(breakpoint));
   const toggleBreakpoint = (): void => {
     store.setBreakpoints(isSet ? others : [...others, createBreakpoint(createConditionTrigger(change.query))]);

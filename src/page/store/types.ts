@@ -112,6 +112,8 @@ export interface BreakpointTrigger {
   readonly stored:
     | { readonly source: string; readonly line?: never }
     | { readonly line: LineTarget; readonly source?: never };
+  /** The source of its condition, which `stored` may have as a phrase. A line of the code has none. */
+  readonly condition?: string;
   /** The number of steps to search between two chances for the page to render. */
   readonly batchSize: number;
   /** Adds the steps that it cannot check to `unchecked`. */

@@ -51,6 +51,8 @@ interface CompiledExpression {
 /** A parsed and type-checked query. */
 export interface Query {
   readonly source: string;
+  /** The words that a breakpoint was typed as, if `source` is their translation. */
+  readonly phrase?: string;
   readonly kind: 'number' | 'text' | 'flag' | 'any';
   /** The temporal operator of a claim about the whole run, or null for a query about a single moment. */
   readonly claim: ClaimKeyword | null;

@@ -52,7 +52,7 @@ it('an example becomes a breakpoint, which says why it has paused the run', asyn
   await userEvent.click(screen.getByRole('button', { name: 'commitIndex changes' }));
   act(() => app().play());
   playUntilPaused();
-  expect(app().notice?.text).toMatch(/any\(changed\(commitIndex\)\).*S1\.commitIndex: 0 → 1/);
+  expect(app().notice?.text).toMatch(/commitIndex changes.*S1\.commitIndex: 0 → 1/);
 
   seekToMs(250);
   expect(app().notice).toBeNull();

@@ -15,11 +15,11 @@ import { useAppState, useAppStateShallow, useCurrentTimeline } from '#page/store
 import { appStore } from '#page/store/store.ts';
 import { formatStepPosition, useFeatureTexts, useHostNamer } from '#page/store/texts.ts';
 import type { Breakpoint } from '#page/store/types.ts';
+import { findMissingEventField, parseBreakpoint } from '#scenario/conditions/breakpoint.ts';
 import { listServerNames } from '#scenario/conditions/server-names.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import type { QueryHit } from '#timeline/query-scan.ts';
 import type { Timeline } from '#timeline/timeline.ts';
-import { findMissingEventField, parseBreakpoint } from '../model/breakpoint.ts';
 import { getPrincipalEvents } from '../story/principal-events.ts';
 import { getDebuggerTexts } from '../texts/index.ts';
 import { LineOffers } from './line-offers.tsx';
@@ -139,8 +139,7 @@ function getLabel({ trigger }: Breakpoint): string {
 /** Says why a breakpoint may miss what the user is waiting for. */
 function Caveat({ breakpoint: { trigger } }: { readonly breakpoint: Breakpoint }) {
   const { workbench } = useFeatureTexts(getDebuggerTexts);
-  const { source } = trigger.stored;
-  const missing = source === undefined ? null : findMissingEventField(source);
+  const missing = trigger.condition === undefined ? null : findMissingEventField(trigger.condition);
   const caveat =
     missing === null ? trigger.findCaveat?.(appStore.getState()) : workbench.missingField(missing.type, missing.field);
   return caveat && <strong role="note">{caveat}</strong>;

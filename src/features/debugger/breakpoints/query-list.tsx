@@ -38,7 +38,9 @@ export function QueryList<Item>(props: Props<Item>) {
   const { remove, removeThis } = dialogs.breakpoints;
 
   const refuse = (query: Query): string | null => {
-    const isListed = items.some((item) => withoutSpaces(getLabel(item)) === withoutSpaces(query.source));
+    const isListed = items.some(
+      (item) => withoutSpaces(getLabel(item)) === withoutSpaces(query.phrase ?? query.source),
+    );
     return isListed ? queries.duplicate : (field.refuse?.(query) ?? null);
   };
 

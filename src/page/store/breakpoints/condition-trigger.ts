@@ -10,13 +10,15 @@ import { getQueryServers } from './query-servers.ts';
 
 /** Creates the trigger of a breakpoint that stops when a condition becomes true. */
 export function createConditionTrigger(query: Query): BreakpointTrigger {
+  const typed = query.phrase ?? query.source;
   return {
-    stored: { source: query.source },
+    stored: { source: typed },
+    condition: query.source,
     // Steps are several times slower when their events must be explained.
     batchSize: query.usesEvents ? 352 : 704,
     getScan: (timeline) => getHitScan(timeline, query),
     findHits: (timeline, from, to) => findHitsBetween(timeline, query, from, to),
-    getLabel: () => query.source,
+    getLabel: () => typed,
     describeHit: (state) => describeOperands(query, state),
   };
 }

@@ -1,4 +1,5 @@
-import { parseClaim, parseCondition, parseQuery, type Query } from '#scenario/conditions/compile.ts';
+import { parseBreakpoint } from '#scenario/conditions/breakpoint.ts';
+import { parseClaim, parseQuery, type Query } from '#scenario/conditions/compile.ts';
 import type { LineTarget } from '#timeline/line-target.ts';
 import { lineBreakpointsPort } from '../ports.ts';
 import { currentTimeline } from '../selectors.ts';
@@ -37,7 +38,7 @@ export function parseQueries(stored: StoredQueries, state: AppState): ParsedQuer
 
   const origin = { runId: state.runId, isPresenting: false };
   const breakpoints = stored.breakpoints.flatMap(({ source, line, isOn, fromHit }) => {
-    const triggers = line === undefined ? read(source, parseCondition).map(createConditionTrigger) : readLine(line);
+    const triggers = line === undefined ? read(source, parseBreakpoint).map(createConditionTrigger) : readLine(line);
     return triggers.map((trigger) => createBreakpoint(trigger, isOn, fromHit, origin));
   });
   const watches = [...new Set(stored.watches)].flatMap((source) => read(source, parseQuery));

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { findMissingEventField, parseBreakpoint } from '#features/debugger/model/breakpoint.ts';
+import { findMissingEventField, parseBreakpoint } from '#scenario/conditions/breakpoint.ts';
 import { parseCondition, parseSceneQuery } from '#scenario/conditions/compile.ts';
 import { getQueryCompletions } from '#scenario/conditions/complete.ts';
 import { findHitsBetween } from '#timeline/query-scan.ts';
-import { runTimeline } from '../../../run-timeline.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 it.each([
   ['S2.votedFor changes', 'changed(S2.votedFor)'],
@@ -22,6 +22,9 @@ it.each([
   ['S2 term becomes 3', 'S2.currentTerm == 3'],
   ['term becomes 3', 'any(changed(currentTerm) && currentTerm == 3)'],
   ['y = 2 is committed', 'event.type == "Applied" && event.command == "y=2"'],
+  ['S3 crashes', 'changed(S3.up) && !S3.up'],
+  ['when a server restarts', 'any(changed(up) && up)'],
+  ['S1 freezes', 'changed(S1.paused) && S1.paused'],
   ['entry 3 is committed', 'max(commitIndex) >= 3'],
   ['S1.commitIndex > 2。', 'S1.commitIndex > 2'],
 ])('reads "%s" as a breakpoint, and nowhere else', (phrase, source) => {
@@ -55,6 +58,22 @@ it('first pauses for “y=2 is committed” at the commit', () => {
   expect(step).toBeGreaterThan(0);
   expect(step).toBe(findFirstHit('any(machine["y"] == 2)'));
   expect(parseCondition('y=2 is committed')).toMatchObject({ problem: { near: null } });
+});
+
+it.each([
+  ['S2 crashes', 100],
+  ['a server restarts', 200],
+  ['S2 freezes', 300],
+])('pauses for “%s” only at that event', (phrase, atMs) => {
+  const actions = ['crash', 'restart', 'pause'].map((action, index) => ({
+    at: 100 * (index + 1),
+    do: action,
+    server: 'S2',
+  }));
+  const timeline = runTimeline({ raftlight: 1, servers: 3, actions }, { atUs: 500_000 });
+  const parsed = parseBreakpoint(phrase, 3);
+  const hits = 'query' in parsed ? findHitsBetween(timeline, parsed.query, 0, timeline.steps) : [];
+  expect(hits.map(({ step }) => timeline.index.atUs(step) / 1000)).toEqual([atMs]);
 });
 
 it('a scene’s question cannot ask for a change', () => {

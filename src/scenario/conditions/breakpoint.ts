@@ -1,14 +1,22 @@
 import { expandCommandLabel, parseOperation } from '#engine/cluster/parse-command.ts';
-import { parseCondition, type QueryParseResult } from '#scenario/conditions/compile.ts';
-import { eventHasField } from '#scenario/conditions/fields.ts';
-import type { QueryServers } from '#scenario/conditions/server-names.ts';
-import { parseQuerySyntax, type QueryNode } from '#scenario/conditions/syntax.ts';
+import { parseCondition, type QueryParseResult } from './compile.ts';
+import { eventHasField } from './fields.ts';
+import type { QueryServers } from './server-names.ts';
+import { parseQuerySyntax, type QueryNode } from './syntax.ts';
 
 const CHANGES = /^(?:when )?(.+?) (?:changes|changed)$/i;
 const BECOMES = /^(?:when )?(.+?) becomes (?:an? |the )?["'“‘]?([\w-]+)["'”’]?$/i;
 const IS_COMMITTED = /^(?:when )?["'“‘]?([^"'“”‘’]+?)["'”’]? (?:is|gets|becomes) (?:committed|applied)$/i;
+const HAS_FAULT = /^(?:when )?(.+?) (crashes|restarts|freezes)$/i;
 const ANY_SERVER = /^(?:(?:a|any|some) server|anyone|someone)$/i;
 const FINAL_STOP = / ?[.。]$/;
+
+/** The field that each fault or repair changes, and its value afterwards. */
+const FAULT_CHANGES: Readonly<Record<string, readonly [field: string, value: boolean]>> = {
+  crashes: ['up', false],
+  restarts: ['up', true],
+  freezes: ['paused', true],
+};
 
 /** Turns words such as `S3's commit index` or `the term` into a field of the condition language. */
 function translateField(words: string): string {
@@ -34,6 +42,16 @@ function translatePhrase(phrase: string): string[] {
     if (parseOperation(expandCommandLabel(label)).ok) return [`event.type == "Applied" && event.command == "${label}"`];
   }
 
+  const [, server, verb = ''] = HAS_FAULT.exec(phrase) ?? [];
+  const fault = FAULT_CHANGES[verb.toLowerCase()];
+  if (server !== undefined && fault !== undefined) {
+    const [name, value] = fault;
+    const isAny = ANY_SERVER.test(server);
+    const field = isAny ? name : `${server}.${name}`;
+    const condition = `changed(${field}) && ${value ? '' : '!'}${field}`;
+    return [isAny ? `any(${condition})` : condition];
+  }
+
   const changing = CHANGES.exec(phrase)?.[1];
   if (changing !== undefined) {
     const field = translateField(changing);
@@ -52,7 +70,7 @@ function translatePhrase(phrase: string): string[] {
 
 /**
  * Parses what is typed as a breakpoint: a condition, or a phrase such as `S3.commitIndex changes` or `S3 becomes
- * leader`. The query's source is the condition that the phrase stands for.
+ * leader`. The query's source is the condition that the phrase stands for, and its `phrase` is what was typed.
  */
 export function parseBreakpoint(source: string, servers?: QueryServers): QueryParseResult {
   const asCondition = parseCondition(source, servers);
@@ -65,7 +83,7 @@ export function parseBreakpoint(source: string, servers?: QueryServers): QueryPa
   const readings = translatePhrase(phrase).map((condition) => parseCondition(condition, servers));
   const reading = readings.find((each) => 'query' in each) ?? readings[0];
   if (reading === undefined) return asCondition;
-  if ('query' in reading) return reading;
+  if ('query' in reading) return { query: { ...reading.query, phrase: source.trim() } };
 
   // The problem's position is in the translation, which the user does not see.
   return { problem: { ...reading.problem, at: 0, length: source.length } };
