@@ -116,6 +116,21 @@ it('names only the follower that has got the copy', async () => {
   expect(getHeadline().main).toMatch(/^S1 copies \S+ to S2\.$/);
 });
 
+it('says that the logs match, and changes nothing once neither side has anything to learn', async () => {
+  await tab.load('#/run?servers=3&at=0ms');
+  await choose(1, 'makeLeader');
+  await choose(1, 'send');
+  await choose(1, 'copyLog.2');
+  expect(app().notice).toBeNull();
+
+  await choose(1, 'copyLog.2');
+  expect([app().notice?.text, getRaftState(2).commitIndex]).toEqual([labels.logsMatch.exchanged('S1', 'S2'), 1]);
+  const { editId } = app();
+
+  await choose(1, 'copyLog.2');
+  expect([app().notice?.text, app().editId]).toEqual([labels.logsMatch.unchanged('S1', 'S2'), editId]);
+});
+
 it('changes nothing if Raft refuses, and says why', async () => {
   await tab.load('#/run?servers=3&at=0ms');
   await choose(1, 'makeLeader');

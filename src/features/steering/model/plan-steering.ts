@@ -7,8 +7,10 @@ import type { ScriptDriver } from '#languages/driver/model/driver.ts';
 import { formatEntry } from '#languages/driver/model/entries.ts';
 import { InstructionError } from '#languages/driver/model/instruction-error.ts';
 import { playAction } from '#languages/driver/model/procedures/actions.ts';
+import { listDefaultRecipients } from '#languages/driver/model/procedures/replication.ts';
 import type { Remark } from '#languages/driver/model/remarks.ts';
 import { type DriverStart, startDriver } from '#languages/driver/model/start.ts';
+import type { ServerId } from '#raft/configuration.ts';
 import type { SteeringGoal } from '#timeline/steering-goal.ts';
 
 /** A command goes to a follower, is redirected, and reaches the leader. */
@@ -19,9 +21,7 @@ export function planSteering(
   start: DriverStart,
   goal: SteeringGoal,
 ): Result<readonly ClusterAction[], readonly Remark[]> {
-  const driver = startDriver(start);
-  // The driver drops the messages in flight, except delayed ones. Those that the user holds must stay held.
-  if (!start.spec.holdMessages) driver.delayed.push(...start.world.held);
+  const driver = startSteering(start);
 
   try {
     deliverClientMessages(driver);
@@ -35,6 +35,41 @@ export function planSteering(
     if (error instanceof InstructionError) return fail([{ key: 'notDone' }]);
     throw error;
   }
+}
+
+/** The followers of a copy that has no entry to bring them. */
+export interface MatchingLogs {
+  readonly followers: readonly ServerId[];
+  /** Whether the exchange would tell neither side anything: no matchIndex, commit index or leader. */
+  readonly isSettled: boolean;
+}
+
+/** Returns null unless the goal, which must have a plan, is a copy whose receivers all have the leader's log. */
+export function findMatchingLogs(start: DriverStart, { kind, server, to }: SteeringGoal): MatchingLogs | null {
+  if (kind !== 'replicate') return null;
+  const driver = startSteering(start);
+  deliverClientMessages(driver);
+
+  const { log, matchIndex, commitIndex, currentTerm } = driver.requireLeader(server);
+  const followers = to === undefined ? listDefaultRecipients(driver, server) : [to];
+  const states = followers.map((follower) => driver.state(follower));
+  if (states.some((state) => state.log.lastIndex !== log.lastIndex || state.log.lastTerm !== log.lastTerm)) return null;
+
+  const isSettled = states.every(
+    (state) =>
+      state.leaderId === server &&
+      state.currentTerm === currentTerm &&
+      state.commitIndex === commitIndex &&
+      matchIndex[state.id] === log.lastIndex,
+  );
+  return { followers, isSettled };
+}
+
+function startSteering(start: DriverStart): ScriptDriver {
+  const driver = startDriver(start);
+  // The driver drops the messages in flight, except delayed ones. Those that the user holds must stay held.
+  if (!start.spec.holdMessages) driver.delayed.push(...start.world.held);
+  return driver;
 }
 
 function toInstruction({ kind, server, to }: SteeringGoal): Instruction<'elect' | 'replicate'> {
