@@ -25,6 +25,11 @@ export function formatMs(us: number): string {
   return formatFixedMs(us).replace(/\.?0+$/, '');
 }
 
+/** `825173` becomes `"825"`, for a moment in a sentence. */
+export function formatWholeMs(us: number): string {
+  return String(Math.round(usToMs(us)));
+}
+
 const DURATION_UNITS = [
   [/^(ms|msecs?|milliseconds?|毫秒)$/, 1],
   [/^(s|secs?|seconds?|秒)$/, 1000],

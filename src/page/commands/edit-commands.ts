@@ -1,6 +1,6 @@
 import { findRulesToBreakAt } from '#analysis/broken-rules/broken-rule-effects.ts';
 import { weakMemoize } from '#base/memoize.ts';
-import { usToMs } from '#base/time.ts';
+import { formatWholeMs } from '#base/time.ts';
 import { type BrokenRuleName, getBrokenRule } from '#engine/broken-rules/broken-rules.ts';
 import { isClient } from '#engine/simulation/types.ts';
 import { toMessageRef } from '#engine/simulation/world.ts';
@@ -190,7 +190,7 @@ export function describeMove(movable: Movable, atUs: number, { texts, name }: Te
     movable.kind === 'actions'
       ? movable.actions[0].action
       : ({ do: 'deliver', message: toMessageRef(movable.envelope) } as const);
-  return texts.pins.at(describeUserAction(action, name, texts), String(usToMs(atUs)));
+  return texts.pins.at(describeUserAction(action, name, texts), formatWholeMs(atUs));
 }
 
 /** The equivalent of dragging, for the keyboard. */

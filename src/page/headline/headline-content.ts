@@ -2,7 +2,7 @@ import { detectStallAt } from '#analysis/preconditions/stall.ts';
 import type { QuestionGuess, RunStop } from '#analysis/questions/answer.ts';
 import { isGuessCorrect } from '#analysis/questions/guess.ts';
 import { lazyModule } from '#base/lazy-module.ts';
-import { US_PER_SECOND } from '#base/time.ts';
+import { formatWholeMs, US_PER_SECOND } from '#base/time.ts';
 import { isServerHost } from '#engine/cluster/hosts.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { TraceEvent, World } from '#engine/cluster/types.ts';
@@ -122,9 +122,9 @@ function withViolation(
 ): HeadlineContent {
   const { narration, invariants, betweenSentences } = context.texts;
   const { title } = invariants[broken.invariant];
-  // A script shows no event numbers.
+  // A script shows no times.
   const isScripted = findScriptLine(currentTimeline(state).spec, broken.step) !== null;
-  const later = isScripted ? narration.brokenNow(title) : narration.brokenAt(title, broken.step);
+  const later = isScripted ? narration.brokenNow(title) : narration.brokenAt(title, formatWholeMs(broken.atUs));
   const rule = broken.step === 0 ? narration.atStart(title) : later;
   // A scene may violate an invariant on purpose and then ask about it. The invariant status still shows the violation.
   if (['question', 'answer', 'opening', 'result'].includes(content.kind)) return content;

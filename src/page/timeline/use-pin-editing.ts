@@ -1,6 +1,6 @@
 import { type HTMLAttributes, type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import { clamp } from '#base/clamp.ts';
-import { US_PER_MS, usToMs } from '#base/time.ts';
+import { formatWholeMs, US_PER_MS } from '#base/time.ts';
 import { isClientOrder } from '#engine/cluster/types.ts';
 import { describePlacedAction } from '#texts/describe/actions.ts';
 import { moveActionTo } from '#timeline/editing/edit.ts';
@@ -81,7 +81,7 @@ export function usePinEditing(span: number, width: number): PinEditing {
     current.shownUs = wantedUs;
     if (wantedUs === pin.atUs) return edit.cancel();
     const replacements = new Map(pin.actions.map((placed) => [placed, [moveActionTo(placed, wantedUs)]]));
-    edit.apply(replacements, texts.pins.at(describe(pin), String(usToMs(wantedUs))));
+    edit.apply(replacements, texts.pins.at(describe(pin), formatWholeMs(wantedUs)));
   };
   const begin = (pin: Pin, from: Pick<Move, 'fromX'> = {}): Move => {
     move.current = { edit: new ActionEdit(), pin, wantedUs: pin.atUs, shownUs: pin.atUs, ...from };

@@ -1,5 +1,5 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
-import { usToMs } from '#base/time.ts';
+import { formatWholeMs, usToMs } from '#base/time.ts';
 import { type ActionChanges, getRepeatIntervalUs, type TimedAction } from '#timeline/editing/action-changes.ts';
 import type { TextContext } from '../types.ts';
 import { type NamedChange, nameChanges } from './action-groups.ts';
@@ -22,7 +22,7 @@ export function describeActionChanges(changes: ActionChanges, context: Context):
   const addTime = ({ text, first }: NamedChange<TimedAction>): string => {
     if (base === 'script' || first.atUs === null) return text;
     const everyUs = getRepeatIntervalUs(first);
-    const ms = String(Math.round(usToMs(first.atUs)));
+    const ms = formatWholeMs(first.atUs);
     return everyUs === null ? texts.pins.at(text, ms) : labels.repeated(text, ms, usToMs(everyUs));
   };
   const list = (actions: readonly TimedAction[]): string => {
@@ -33,7 +33,10 @@ export function describeActionChanges(changes: ActionChanges, context: Context):
   const move = base === 'script' ? null : findMove(changes);
   if (move !== null) {
     const moved = nameChanges(changes.added, context).map(({ text }) => text);
-    return [labels.moved(labels.list(moved, 0), usToMs(move.fromUs), usToMs(move.toUs))];
+    // Decimals only where whole milliseconds would hide the move.
+    const isSlight = formatWholeMs(move.fromUs) === formatWholeMs(move.toUs);
+    const toMs = (us: number): number => (isSlight ? usToMs(us) : Math.round(usToMs(us)));
+    return [labels.moved(labels.list(moved, 0), toMs(move.fromUs), toMs(move.toUs))];
   }
 
   // A script holds the timers back, and leaving it releases them. Nobody has asked for that.

@@ -1,4 +1,6 @@
+import { formatWholeMs } from '#base/time.ts';
 import { BROKEN_RULES, type BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
+import { parseOperation } from '#engine/cluster/parse-command.ts';
 import type { RepeatedCommand } from '#engine/safety/facts/settings.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
 import type { SettingsCause } from '#engine/safety/unsafe-settings.ts';
@@ -47,6 +49,7 @@ function getValues(violation: Violation, name: HostNamer, texts: Texts): Templat
     ...toTemplateValues(values, namer),
     ...{ line, otherLine: formatLineOf(otherStep, name) },
     ...formatClientAnswers(values, texts),
+    ...formatClientRequests(values),
     ...{ index, term, first: name(first), second: name(second) },
   };
 }
@@ -62,6 +65,16 @@ function formatClientAnswers(
     answer: isFailure ? results[failure as keyof typeof results] : String(answer ?? nothing),
     otherAnswer: String(otherAnswer ?? nothing),
   };
+}
+
+/** Names requests and their times as the story does. A violation has them as files spell them, for `--json`. */
+function formatClientRequests(values: Violation['values']): TemplateValues {
+  const texts = Object.entries(values).flatMap(([field, value]) => {
+    if (field.endsWith('AtUs')) return [[field, `${formatWholeMs(Number(value))} ms`] as const];
+    const parsed = field === 'operation' || field === 'otherOperation' ? parseOperation(String(value)) : null;
+    return parsed?.ok === true ? [[field, nameOperation(parsed.value)] as const] : [];
+  });
+  return Object.fromEntries(texts);
 }
 
 /** Selects the text for a violation. Most invariants can be violated in only one way. */

@@ -37,7 +37,7 @@ export const narration = {
   fewerRules: 'Edited code is checked against fewer rules, because it can be safe without working like Raft.',
   guarantees: 'Client guarantees',
   brokenNow: (name: string) => `“${name}” is violated.`,
-  brokenAt: (name: string, step: number) => `“${name}” is violated at event ${step}.`,
+  brokenAt: (name: string, ms: string) => `“${name}” is violated at ${ms} ms.`,
   atStart: (name: string) => `“${name}” is violated from the start.`,
   /** Counts the run's recorded actions that come after the cursor. */
   ahead: (count: number) => fillTemplate('{count} recorded {count:action follows|actions follow}.', { count }),

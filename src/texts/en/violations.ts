@@ -84,15 +84,15 @@ export const findings = {
   sessionsDiffer:
     'At index {index}, {first}’s sessions do not match the committed entries. Its data is still right, but it could skip a command or run one twice.',
   staleRead:
-    '{otherClient}’s “{otherOperation}” was acknowledged [[at {otherAnsweredAtUs}||in line {otherLine}]], but {first} answers {client}’s “{operation}” with {answer} [[at {answeredAtUs}||in line {line}]].',
+    '{otherClient}’s {otherOperation} was acknowledged [[at {otherAnsweredAtUs}||in line {otherLine}]], but {first} answers {client}’s {operation} with {answer} [[at {answeredAtUs}||in line {line}]].',
   readGoesBack:
-    '{otherClient} read {otherAnswer} [[at {otherAnsweredAtUs}||in line {otherLine}]], but {first} answers {client}’s “{operation}” with {answer} [[at {answeredAtUs}||in line {line}]].',
+    '{otherClient} read {otherAnswer} [[at {otherAnsweredAtUs}||in line {otherLine}]], but {first} answers {client}’s {operation} with {answer} [[at {answeredAtUs}||in line {line}]].',
   answersDisagree:
-    '{first} answers {client}’s “{operation}” with “{answer}” [[at {answeredAtUs}||in line {line}]], which is inconsistent with the answer to {otherClient}’s “{otherOperation}” [[at {otherAnsweredAtUs}||in line {otherLine}]].',
+    '{first} answers {client}’s {operation} with “{answer}” [[at {answeredAtUs}||in line {line}]], which is inconsistent with the answer to {otherClient}’s {otherOperation} [[at {otherAnsweredAtUs}||in line {otherLine}]].',
   answerOfNoOrder:
-    '{first} answers {client}’s “{operation}” with “{answer}” [[at {answeredAtUs}||in line {line}]], but no ordering of the commands produces this answer.',
+    '{first} answers {client}’s {operation} with “{answer}” [[at {answeredAtUs}||in line {line}]], but no ordering of the commands produces this answer.',
   searchIncomplete: 'This goes by the order of the log: the other orders were too many to try.',
-  sameTime: '{otherClient} got its answer at event {otherAnsweredStep}, and {client} asked at event {askedStep}.',
+  sameTime: '{client} asked just after {otherClient} had got its answer.',
   durableBeforeReply: '{first} replies to {second} before the state it reports is on disk.',
   acknowledgedAfterElection:
     '{first} tells a client that index {index} is done, but {second} had won term {term} without that entry.',

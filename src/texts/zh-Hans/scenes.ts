@@ -25,7 +25,7 @@ export const narration: Texts['narration'] = {
   fewerRules: '修改后的代码只按部分规则检查，因为即使做法与 Raft 不同，它也可能是安全的。',
   guarantees: '客户端可以信赖的保证',
   brokenNow: (name) => `“${name}”被违反了。`,
-  brokenAt: (name, step) => `事件 ${step} 违反了“${name}”。`,
+  brokenAt: (name, ms) => `在 ${ms} ms 违反了“${name}”。`,
   atStart: (name) => `从一开始就违反了“${name}”。`,
   ahead: (count) => `之后还有 ${count} 个已记录的操作。`,
   standstill: {

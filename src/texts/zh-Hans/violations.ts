@@ -74,15 +74,15 @@ export const findings = {
   sessionsDiffer:
     '{first} 的会话在索引 {index} 处与已提交的条目不符。它的数据目前仍然正确，但它可能跳过某条命令，或把某条命令执行两次。',
   staleRead:
-    '{first} 在[[ {answeredAtUs} ||第 {line} 行]]以 {answer} 应答 {client} 的“{operation}”，而 {otherClient} 的“{otherOperation}”早在[[ {otherAnsweredAtUs} ||第 {otherLine} 行]]已得到确认。',
+    '{first} 在[[ {answeredAtUs} ||第 {line} 行]]以 {answer} 应答 {client} 的{operation}，而 {otherClient} 的{otherOperation}早在[[ {otherAnsweredAtUs} ||第 {otherLine} 行]]已得到确认。',
   searchIncomplete: '这是按日志的顺序判断的：其他顺序太多，没有全部尝试。',
-  sameTime: '{otherClient} 在事件 {otherAnsweredStep} 得到应答，而 {client} 在事件 {askedStep} 才发问。',
+  sameTime: '{otherClient} 刚得到应答，{client} 就发问了。',
   readGoesBack:
-    '{first} 在[[ {answeredAtUs} ||第 {line} 行]]以 {answer} 应答 {client} 的“{operation}”，而 {otherClient} 早在[[ {otherAnsweredAtUs} ||第 {otherLine} 行]]已读到 {otherAnswer}。',
+    '{first} 在[[ {answeredAtUs} ||第 {line} 行]]以 {answer} 应答 {client} 的{operation}，而 {otherClient} 早在[[ {otherAnsweredAtUs} ||第 {otherLine} 行]]已读到 {otherAnswer}。',
   answersDisagree:
-    '{first} 在[[ {answeredAtUs} ||第 {line} 行]]以“{answer}”应答 {client} 的“{operation}”，这与 {otherClient} 的“{otherOperation}”在[[ {otherAnsweredAtUs} ||第 {otherLine} 行]]得到的应答不符。',
+    '{first} 在[[ {answeredAtUs} ||第 {line} 行]]以“{answer}”应答 {client} 的{operation}，这与 {otherClient} 的{otherOperation}在[[ {otherAnsweredAtUs} ||第 {otherLine} 行]]得到的应答不符。',
   answerOfNoOrder:
-    '{first} 在[[ {answeredAtUs} ||第 {line} 行]]以“{answer}”应答 {client} 的“{operation}”，但命令的任何次序都不会产生这个应答。',
+    '{first} 在[[ {answeredAtUs} ||第 {line} 行]]以“{answer}”应答 {client} 的{operation}，但命令的任何次序都不会产生这个应答。',
   durableBeforeReply: '{first} 在磁盘存好应答内容之前就应答了 {second}。',
   acknowledgedAfterElection:
     '{first} 向客户端确认了索引 {index}，但 {second} 此前已在没有该条目的情况下赢得任期 {term}。',

@@ -125,6 +125,13 @@ it('shows each round of a loop, and that the messages wait for a slow disk', asy
   expect(called('request.send').textContent).not.toBe(first);
 });
 
+it('says that a vote request does not wait for the write of the candidate’s own vote', () => {
+  openDefaultRun({ disks: { writeMs: [5, 5] }, raft: { overlapVoteWrite: true } });
+  seekToFirstEvent('TermChanged');
+  render(<CodePane />);
+  expect(document.body).toHaveTextContent(listing.leavesEarly.afterEarlierWrites);
+});
+
 it('a card cites the paper, and overrides the decision at its line', async () => {
   openDefaultRun();
   render(<CodePane />);

@@ -159,7 +159,7 @@ describe('run', () => {
   it('exits with 3 when a client reads a stale value, and names both operations and their times', async () => {
     const broken = { ...oldLeader, broken: ['answerBeforeRound'], raft: { reads: 'readIndex', noOpOnElection: true } };
     const { exit, output } = await runCliInMemory('run a.json', { 'a.json': broken });
-    expect(output).toMatch(/VIOLATION I20 .*“set x 2”.* 888\.193 ms.*“get x”.* 1823\.934 ms/);
+    expect(output).toMatch(/VIOLATION I20 .*x=2.* 888 ms.*“get x”.* 1824 ms/);
     expect(exit).toBe(3);
     expect((await runCliInMemory('check a.json --seeds 1 --no-faults', { 'a.json': broken })).output).toContain(
       'VIOLATION I20',
@@ -176,10 +176,10 @@ describe('run', () => {
         patternOf(en.findings.staleRead, {
           first: 'S1',
           client: 'C2',
-          operation: 'get x',
+          operation: '“get x”',
           answer: 1,
           otherClient: 'C1',
-          otherOperation: 'set x 2',
+          otherOperation: 'x=2',
         }),
       ),
     );

@@ -43,7 +43,7 @@ describe('a manually stepped run in which no time passes', () => {
 
   it('violates Linearizability with a stale read that was requested after the write was acknowledged', async () => {
     const { output, exit } = await play(...electS1, ...write, ...acknowledge, ...ask, ...answer);
-    expect(output).toMatch(/^VIOLATION .*Linearizability.*event 10.*event 11/m);
+    expect(output).toMatch(/^VIOLATION .*Linearizability.*C2 asked just after C1 had got its answer/m);
     expect(exit).toBe(3);
   });
 

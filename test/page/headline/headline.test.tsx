@@ -1,6 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
+import { formatWholeMs } from '#base/time.ts';
 import { InvariantStatus } from '#page/headline/safety-rules.tsx';
 import LivePicture from '#page/shell/live-picture.tsx';
 import { AppShell } from '#page/shell/shell.tsx';
@@ -102,7 +103,9 @@ it('shows an alert for a violated safety rule, and links to it', async () => {
   expect(document.querySelector('.headline-main')).toHaveTextContent(
     exactly(patternOf(en.findings.electionSafety, { first: /S\d+/, second: /S\d+/, term: /\d+/ })),
   );
-  expect(alert).toHaveTextContent(en.narration.brokenAt(en.invariants.electionSafety.title, step));
+  expect(alert).toHaveTextContent(
+    en.narration.brokenAt(en.invariants.electionSafety.title, formatWholeMs(timeline().index.atUs(step))),
+  );
   await userEvent.click(screen.getByRole('button', { name: en.narration.goThere }));
   expect(app().cursor.step).toBe(step);
   expect(app().selection).toMatchObject({ kind: 'event', step });
@@ -115,7 +118,7 @@ it('tells a later event after the violation, not before it', () => {
   app().openScenario(twoLeaders, { kind: 'custom' });
   render(<LivePicture />);
   act(() => app().jump(['violation'], 1));
-  const rule = en.narration.brokenAt(en.invariants.electionSafety.title, app().cursor.step);
+  const rule = en.narration.brokenAt(en.invariants.electionSafety.title, formatWholeMs(app().cursor.atUs));
   act(() => app().applyActions({ do: 'crash', server: 2 }));
   expect(document.querySelector('.headline-above')).toBeNull();
   expect(document.querySelector('.headline-below')).toHaveTextContent(`${rule} S2 crashes.`);

@@ -114,5 +114,7 @@ it('keeps a violated rule out of the line that names the bug', async () => {
 
   const question = scenePlayback.inFull(scenePlayback.bugs([en.brokenRules.commitOldTerm], []));
   expect(new Set(headlines.map(({ above }) => above))).toEqual(new Set([question]));
-  expect(headlines.some(({ kind, below }) => kind === 'whatIf' && below?.includes('is violated at event'))).toBe(true);
+  expect(headlines.some(({ kind, below }) => kind === 'whatIf' && /is violated at \d+ ms/.test(below ?? ''))).toBe(
+    true,
+  );
 });

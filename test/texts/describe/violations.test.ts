@@ -64,20 +64,20 @@ it('describes the response to a client, and what contradicts it', () => {
       otherClient: 101,
       otherOperation: otherOperation ?? '',
       otherAnswer: 2,
-      otherAnsweredAtUs: 1_005_000,
+      otherAnsweredAtUs: 1_005_173,
     };
-    const values = { client: 102, operation, ...answer, answeredAtUs: 1_423_000, ...(otherOperation && other) };
+    const values = { client: 102, operation, ...answer, answeredAtUs: 1_422_825, ...(otherOperation && other) };
     return describeViolationDetails(violation('linearizability', { servers: [1], values }), formatAddress, en);
   };
   expect(describeAnswer('get x', { answer: null }, 'set x 2')).toBe(
     fillTemplate(en.findings.staleRead, {
       first: 'S1',
       client: 'C2',
-      operation: 'get x',
+      operation: '“get x”',
       answer: en.results.nothing,
       answeredAtUs: '1423 ms',
       otherClient: 'C1',
-      otherOperation: 'set x 2',
+      otherOperation: 'x=2',
       otherAnsweredAtUs: '1005 ms',
       line: '',
       otherLine: '',
@@ -87,7 +87,7 @@ it('describes the response to a client, and what contradicts it', () => {
     patternOf(en.findings.readGoesBack, { otherClient: 'C1', otherAnswer: 2, otherAnsweredAtUs: '1005 ms' }),
   );
   expect(describeAnswer('add x 1', { answer: 1 }, 'add x 1')).toMatch(
-    patternOf(en.findings.answersDisagree, { otherClient: 'C1', otherOperation: 'add x 1' }),
+    patternOf(en.findings.answersDisagree, { otherClient: 'C1', otherOperation: 'x+1' }),
   );
   expect(describeAnswer('cas x 1 2', { failure: 'compareFailed' })).toMatchSnapshot();
 });

@@ -66,7 +66,7 @@ function formatSending({ fields, position }: SentDetail, context: ValueContext):
   const parts = content === '' ? [] : [`(${content})`];
 
   const leaves = context.handled.outcome.effects.filter((each) => each.type === 'Send')[position]?.leaves;
-  if (typeof leaves === 'string') parts.push(listing.leavesEarly);
+  if (typeof leaves === 'string') parts.push(listing.leavesEarly[leaves]);
   if (leaves === undefined && context.areMessagesHeld) parts.push(listing.waitsForDisk);
   return parts.join(common.signs.part);
 }

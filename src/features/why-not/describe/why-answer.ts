@@ -1,7 +1,7 @@
-import { formatOperation } from '#engine/cluster/command-text.ts';
 import { describeWhyNotSubject } from '#languages/driver/describe/why-not.ts';
 import { describeCopies, describeProspect, formatListWithOr } from '#languages/script/describe/entry-fate.ts';
 import { describeLeaders, describeUnavailable } from '#texts/describe/leadership.ts';
+import { nameOperation } from '#texts/describe/phrases.ts';
 import { describeRequest } from '#texts/describe/story/requests.ts';
 import { toTemplateValues } from '#texts/describe/template-values.ts';
 import { fillTemplate, fillTemplateUnchecked } from '#texts/template.ts';
@@ -53,7 +53,7 @@ function describeSituation(finding: WhyNotFinding, context: WhyNotTextContext): 
     server: name(leader.server),
     term: leader.term,
     client: name(command.client),
-    operation: formatOperation(command.operation),
+    operation: nameOperation(command.operation),
   });
 }
 

@@ -4,6 +4,7 @@ import { listSortedKeyValues, machineFromSnapshotData } from '#engine/cluster/ma
 import type { InvariantName } from '#engine/safety/invariants.ts';
 import { type Log, latestConfiguration } from '#raft/log.ts';
 import type { Server } from '#raft/server.ts';
+import { nameOperation } from '#texts/describe/phrases.ts';
 import { en } from '#texts/en/index.ts';
 import { isMajorityOfVoters } from '../../../features/why-not/model/observed.ts';
 import { checkFacts, type FactCheck, fact, type MessageFact } from './facts.ts';
@@ -82,7 +83,9 @@ const differUpTo = (a: Log, b: Log, index: number, term?: number): boolean =>
 function findAnswer({ now }: Evidence, client: number, operation: string, atUs: number): Call | undefined {
   return listCalls(now).find(
     (call) =>
-      call.client === client && Object.values(call.operation).join(' ') === operation && call.answer?.atUs === atUs,
+      call.client === client &&
+      nameOperation(call.operation) === operation &&
+      Math.abs((call.answer?.atUs ?? Infinity) - atUs) <= 500,
   );
 }
 
@@ -376,11 +379,13 @@ const FINDINGS: { readonly [Name in InvariantName]?: readonly MessageFact<Eviden
       [findings.staleRead, findings.readGoesBack],
       (at, { first }) => at.now.received?.from === first && isInexplicable(at),
     ),
-    fact(
-      findings.sameTime,
-      ({ now }, { otherAnsweredStep, askedStep }) =>
-        otherAnsweredStep < askedStep && listCalls(now).some(({ answer }) => answer?.step === otherAnsweredStep),
-    ),
+    fact(findings.sameTime, ({ now }, { client, otherClient }) => {
+      const calls = listCalls(now);
+      const asked = calls.find((call) => call.client === client && call.answer?.step === now.number);
+      return calls.some(
+        (call) => call.client === otherClient && (call.answer?.step ?? Infinity) < (asked?.startedStep ?? 0),
+      );
+    }),
     fact(
       [findings.answersDisagree, findings.answerOfNoOrder],
       (at, { first: id, client, answer, answeredAtUs }, { operation }) =>

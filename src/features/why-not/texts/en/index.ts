@@ -108,7 +108,7 @@ const rules = {
 } as const;
 
 const whyAnswers = {
-  unserved: '{server} is the leader of term {term}, but {client} has not received a result for “{operation}”.',
+  unserved: '{server} is the leader of term {term}, but {client} has not received a result for {operation}.',
   quorum,
   rules,
   help: {

@@ -100,7 +100,7 @@ const rules = {
 } as const;
 
 const whyAnswers = {
-  unserved: '{server} 是任期 {term} 的领导者，但 {client} 的“{operation}”没有得到结果。',
+  unserved: '{server} 是任期 {term} 的领导者，但 {client} 的{operation}没有得到结果。',
   quorum,
   rules,
   help: {

@@ -398,7 +398,7 @@ export const listing = {
   entryCount: (count: number) => fillTemplate('{count} {count:entry|entries}', { count }),
   sentTo: (receiver: string) => `to ${receiver}`,
   waitsForDisk: 'waits for the disk',
-  leavesEarly: 'a switch lets it leave early',
+  leavesEarly: { atOnce: 'does not wait for the disk', afterEarlierWrites: 'does not wait for the latest disk write' },
   switches: {
     noOpOnElection: 'no-op',
     conflictHint: 'conflict hints',

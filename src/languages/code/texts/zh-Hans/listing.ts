@@ -354,7 +354,7 @@ const listing: typeof english = {
   entryCount: (count) => `${count} 个条目`,
   sentTo: (receiver) => `发往 ${receiver}`,
   waitsForDisk: '等待落盘',
-  leavesEarly: '开关允许它提前发出',
+  leavesEarly: { atOnce: '不等待落盘', afterEarlierWrites: '不等待最近一次写入落盘' },
   switches: {
     noOpOnElection: '空条目',
     conflictHint: '冲突提示',
