@@ -1,3 +1,4 @@
+import { groupBy } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { Fact } from '#engine/cluster/types.ts';
@@ -22,7 +23,7 @@ import {
 /** Consecutive rows that are shown as one line. */
 export interface StoryFold {
   readonly kind: 'fold';
-  readonly reason: 'retries' | 'elections' | 'refusals' | 'routine' | 'unrelated';
+  readonly reason: 'retries' | 'elections' | 'refusals' | 'overrides' | 'routine' | 'unrelated';
   readonly rows: readonly StoryRow[];
 }
 
@@ -54,13 +55,17 @@ const FOLD_RULES: readonly FoldRule[] = [
   { reason: 'retries', matches: isRetry, select: ({ length }) => [0, length] },
 ];
 
-/** Folds repetition. A row with a deviation or a violation is never folded, nor the answer that a stale read has missed. */
+/**
+ * Folds repetition. A row with a violation is never folded, nor the answer that a stale read has missed. One with a
+ * deviation is folded only if it repeats an override.
+ */
 export function foldRepetition(rows: readonly StoryRow[]): (StoryRow | StoryFold)[] {
+  const rules = [createOverrideRule(rows), ...FOLD_RULES];
   const violations = rows.flatMap(({ steps }) => steps.flatMap((step) => step.violations));
   const missedSteps = new Set(violations.map(({ otherStep }) => otherStep));
   const isMissed = ({ steps }: StoryRow): boolean => steps.some(({ step }) => missedSteps.has(step));
   return splitIntoStretches(rows, isMissed).flatMap(([matches, stretch]) =>
-    matches ? stretch : applyFoldRules(stretch, FOLD_RULES),
+    matches ? stretch : applyFoldRules(stretch, rules),
   );
 }
 
@@ -71,17 +76,18 @@ export function foldAround(
 ): (StoryRow | StoryFold)[] {
   return splitIntoStretches(rows, isRelevant).flatMap(([matches, stretch]) =>
     matches || stretch.length < MIN_FOLDED_ROWS
-      ? applyFoldRules(
-          stretch,
-          FOLD_RULES.filter(({ reason }) => reason !== 'routine'),
-        )
+      ? applyFoldRules(stretch, [
+          createOverrideRule(stretch),
+          ...FOLD_RULES.filter(({ reason }) => reason !== 'routine'),
+        ])
       : [{ kind: 'fold', reason: 'unrelated', rows: stretch }],
   );
 }
 
 function applyFoldRules(rows: readonly StoryRow[], [rule, ...others]: readonly FoldRule[]): (StoryRow | StoryFold)[] {
   if (rule === undefined) return [...rows];
-  const isFoldable = (row: StoryRow): boolean => !hasWrongStep(row) && rule.matches(row);
+  const isFoldable = (row: StoryRow): boolean =>
+    (rule.reason === 'overrides' || !hasWrongStep(row)) && rule.matches(row);
   return splitIntoStretches(rows, isFoldable).flatMap(([matches, stretch]) => {
     const [start, end] = matches ? rule.select(stretch) : NOTHING;
     if (end - start < MIN_FOLDED_ROWS) return applyFoldRules(stretch, others);
@@ -107,6 +113,25 @@ function splitIntoStretches(
 
 export function hasWrongStep({ steps }: StoryRow): boolean {
   return steps.some(isWrongStep);
+}
+
+/** A lasting override may decide at every heartbeat. The rows with no other point fold after the first of their kind. */
+function createOverrideRule(rows: readonly StoryRow[]): FoldRule {
+  const idle = rows.filter(({ steps }) => {
+    const isIdle = (step: StoryStep): boolean => !isSignificant({ ...step, differsFromEngine: false });
+    return listLastingOverrides(at(steps, 0)).length > 0 && at(steps, 0).differsFromEngine && steps.every(isIdle);
+  });
+  const kinds = groupBy(idle, ({ steps }) => {
+    const step = at(steps, 0);
+    return `${step.host} ${getReceived(step)?.message.type} ${listLastingOverrides(step).join()}`;
+  });
+  const repeats = new Set(kinds.flatMap((kind) => kind.slice(1)));
+  return { reason: 'overrides', matches: (row) => repeats.has(row), select: ({ length }) => [0, length] };
+}
+
+function listLastingOverrides({ before }: StoryStep): string[] {
+  const forced = before?.state.kind === 'server' ? (before.state.forced ?? []) : [];
+  return forced.filter(({ isLasting }) => isLasting).map(({ rule }) => rule);
 }
 
 function changesRole(step: StoryStep): boolean {

@@ -67,7 +67,10 @@ function isHeartbeatRequest(message: WireMessage): boolean {
   return message.type === 'AppendEntriesRequest' && message.entries.count === 0;
 }
 
-/** Returns whether a server's term, log, commit index, role, leader and matchIndex are the same after a step. */
+/**
+ * Returns whether a server's term, log, commit index, role, leader and matchIndex are the same after a step, and no
+ * transfer or membership change has ended.
+ */
 function isRaftStateUnchanged(before: ClusterHost | null, after: ClusterHost | null): boolean {
   if (before === after && before?.state.kind === 'server') return true;
   if (before?.state.kind !== 'server' || after?.state.kind !== 'server') return false;
@@ -78,6 +81,8 @@ function isRaftStateUnchanged(before: ClusterHost | null, after: ClusterHost | n
   if (old.currentTerm !== now.currentTerm || old.log !== now.log || old.commitIndex !== now.commitIndex) return false;
   if (old.role !== now.role || old.leaderId !== now.leaderId) return false;
   if (old.role !== 'leader' || now.role !== 'leader') return true;
+  // A leader gives these up when its heartbeat timer fires.
+  if ((old.transfer !== null && now.transfer === null) || (old.change !== null && now.change === null)) return false;
   const oldMatchIndex = old.matchIndex;
   return now.matchIndex.every((match, id) => match === oldMatchIndex[id]);
 }

@@ -116,6 +116,38 @@ describe('a step that goes against Raft', () => {
   });
 });
 
+describe('a transfer to a crashed server', () => {
+  const actions = [
+    { at: 200, do: 'crash', server: 'S2' },
+    { at: 210, do: 'transfer', server: 'S1', to: 'S2' },
+  ];
+  const scenario = { ...THREE, raft: { leadershipTransfer: true }, actions };
+
+  it('has a row in which the leader gives up', () => {
+    expect(transcribe(tell(scenario, 1000))).toMatch(/S1 aborts the transfer/);
+  });
+
+  it('has one row and one fold for a lasting override of its timeout', () => {
+    const override = { at: 100, do: 'decide', server: 'S1', rule: 'transferTimeoutRule', answer: false, lasting: true };
+    const text = transcribe(tell({ ...scenario, actions: [override, ...actions, submit(600, 'set x 1')] }, 1000));
+
+    expect(text.match(/S1 overrides/g)).toHaveLength(1);
+    expect(text).toMatch(patternOf(en.story.folds.overrides));
+  });
+});
+
+it('has a row in which the leader gives up adding a server that does not catch up', () => {
+  const raft = { membership: 'single', noOpOnElection: true, catchUpRounds: 3 };
+  const actions = [
+    { at: 100, do: 'join', server: 'S4' },
+    { at: 100, do: 'crash', server: 'S4' },
+    { at: 200, do: 'addServer', server: 'S1', add: 'S4' },
+  ];
+  const { timeline } = tell({ ...THREE, raft, actions }, 1000);
+  const facts = listStoryRows(timeline, 1, timeline.steps).flatMap(({ steps }) => steps.flatMap((step) => step.facts));
+  expect(facts.flatMap((fact) => (fact.type === 'ChangeAnswered' ? fact.status : []))).toEqual(['TIMEOUT']);
+});
+
 describe('folds and quiet stretches', () => {
   it('fold elections that nobody wins', () => {
     const actions = ['S2', 'S3'].map((server) => ({ at: 0, do: 'crash', server }));

@@ -485,6 +485,7 @@ export const story = {
     retries: '{who} {count:goes|go} back to where the logs match',
     elections: '{size} more {size:election|elections} without a winner',
     refusals: '{size} more {size:refusal|refusals} to vote',
+    overrides: '{size} more {size:override|overrides} by {who}',
     preVotes: '{size} more {size:round|rounds} of pre-votes',
     commands: '{size} more {size:command|commands}',
     exchanges: '{size} more {size:exchange|exchanges}',

@@ -448,6 +448,7 @@ export const story = {
     retries: '{who} 回退到日志一致的位置',
     elections: '又有 {size} 次选举无人当选',
     refusals: '又有 {size} 次拒绝投票',
+    overrides: '{who} 又有 {size} 次被强制作出违反规则的决定',
     preVotes: '又有 {size} 轮预投票',
     commands: '又有 {size} 条命令',
     exchanges: '又有 {size} 次消息往来',

@@ -10,7 +10,7 @@ import { tellInFull } from '#story/facts/telling.ts';
 import type { StoryFact } from '#story/facts/types.ts';
 import { listRetryingLeaders, type StoryFold } from '#story/folds.ts';
 import { isRefusal } from '#story/reasons.ts';
-import type { StoryRow } from '#story/rows.ts';
+import { getFirstStep, type StoryRow } from '#story/rows.ts';
 import type { StoryItem } from '#story/story.ts';
 import { getLeaderCommit, startsElection, startsPreVote } from '#story/story-step.ts';
 import { fillTemplate } from '../../template.ts';
@@ -175,6 +175,10 @@ function describeFold({ reason, rows }: StoryFold, context: StoryTextContext): s
       return fillTemplate(folds.refusals, { size: rows.flatMap((row) => row.steps).filter(isRefusal).length });
     case 'routine':
       return describeRoutine(rows, context);
+    case 'overrides': {
+      const hosts = new Set(rows.flatMap((row) => getFirstStep(row).host ?? []));
+      return fillTemplate(folds.overrides, { ...nameHosts([...hosts], context), size: rows.length });
+    }
     case 'unrelated':
       return fillTemplate(folds.unrelated, { size: rows.length });
   }
