@@ -324,10 +324,10 @@ function StopActions({ stop, index }: Pick<StopProps, 'stop' | 'index'>) {
           {author.revealHere}
         </Button>
       )}
-      {asks && <HiddenValuesField stop={stop} index={storedIndex} />}
       {stop.reveal !== undefined && (
         <Button onClick={() => changeStop(storedIndex, omit(stop, 'reveal'))}>{author.removeReveal}</Button>
       )}
+      {asks && <HiddenValuesField stop={stop} index={storedIndex} />}
       {stop.figure === undefined && (
         <>
           <Button onClick={() => highlightSelection(stop, storedIndex)}>{author.lightSelected}</Button>
