@@ -1,6 +1,7 @@
 import '@testing-library/jest-dom/vitest';
 import { cleanup, configure } from '@testing-library/react';
 import { afterEach, beforeEach, vi } from 'vitest';
+import { providePagePorts } from '#page/extensions.ts';
 import { startTestPage, stopTestPage } from './page/test-page.ts';
 
 // Simulates a large screen with a mouse, and with reduced motion, so that a step completes immediately. Modules query
@@ -17,6 +18,8 @@ vi.hoisted(() => {
 
 configure({ asyncUtilTimeout: Number(process.env['TEST_WAIT_MS']) });
 
+// A test file may load the interpreter while it is imported, which is before its first test.
+providePagePorts();
 beforeEach(() => startTestPage());
 
 afterEach(async () => {
