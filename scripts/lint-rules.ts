@@ -35,6 +35,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   minisearch: ['page/search'],
   stemmer: ['page/search'],
   uqr: ['page'],
+  'idb-keyval': ['page/store'],
   gifenc: ['features/export'],
   marked: ['features/article', 'page/shell'],
   'marked-cjk-friendly': ['page/shell'],

@@ -41,7 +41,7 @@ const { setTimeout: setRealTimeout, clearTimeout: clearRealTimeout } = globalThi
 window.requestAnimationFrame = (callback) => Number(setRealTimeout(() => callback(performance.now()), FRAME_MS));
 window.cancelAnimationFrame = (frame) => clearRealTimeout(frame);
 
-// jsdom lacks these methods of dialogs, popovers, scrolling, ranges and SVG elements.
+// jsdom lacks these methods of dialogs, images, popovers, scrolling, ranges and SVG elements.
 HTMLDialogElement.prototype.showModal = function showModal() {
   this.open = true;
 };
@@ -50,6 +50,7 @@ HTMLDialogElement.prototype.close = function close() {
   // As in a browser, the event is dispatched asynchronously.
   queueMicrotask(() => this.dispatchEvent(new Event('close')));
 };
+Object.assign(HTMLImageElement.prototype, { decode: () => Promise.resolve() });
 Object.assign(Element.prototype, { scrollTo: () => undefined });
 Object.assign(HTMLElement.prototype, { hidePopover: () => undefined });
 Object.assign(Range.prototype, { getClientRects: () => [] });

@@ -134,7 +134,7 @@ export function formatStartupMessage(
     `For phones it listens on port ${port} of ${where}.`,
     addresses.length === 0 ? 'This machine is not on a network yet.' : `Phones open ${addresses.join(' or ')}`,
     ...(allowsRemoteLecturers ? ['Lecturers add lecture/open to that address and enter the password.'] : []),
-    'A lecture from another address or port will not appear here. Save it there as a file, and open it under Teach.',
+    'A lecture from another address or port will not appear here. Save a backup there, and open it under Teach.',
     'Nothing is written to disk. Press Ctrl+C to stop.\n',
   ].join('\n');
 }

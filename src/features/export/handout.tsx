@@ -88,9 +88,16 @@ export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob
   );
 }
 
+/** A picture that is still loading would be blank on paper. */
+function printWhenLoaded(kind: PrintJob['kind']): void {
+  const loading = [...document.querySelectorAll<HTMLImageElement>('.paper img')].filter(({ complete }) => !complete);
+  if (loading.length === 0) openPrintDialog(kind);
+  else void Promise.allSettled(loading.map((image) => image.decode())).then(() => openPrintDialog(kind));
+}
+
 /** Renders a print job, and opens the browser's print dialog whenever the job changes. */
 export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
-  useEffect(() => openPrintDialog(paper.kind), [paper]);
+  useEffect(() => printWhenLoaded(paper.kind), [paper]);
   if (paper.kind === 'slide') {
     return (
       <PrintOnlyContent className="slide">
@@ -176,7 +183,8 @@ function Panels({ panels }: Pick<PrintedStop, 'panels'>) {
   );
 }
 
-function PrintedSlide({ title, slide }: PrintedScene) {
+function PrintedSlide({ title, slide, pictureUrl }: PrintedScene) {
+  if (pictureUrl) return <img className="printed-page" src={pictureUrl} alt={title} />;
   return (
     slide !== undefined && (
       <section className="printed-slide">

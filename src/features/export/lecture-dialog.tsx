@@ -10,20 +10,22 @@ import { CheckboxField } from '#page/controls/fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
 import { usePlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { withReplacedScenario } from '#page/scene/quiz.ts';
-import { discloseLecture, type LinkPurpose } from '#page/sharing/disclosure.ts';
+import type { LinkPurpose } from '#page/sharing/disclosure.ts';
+import { buildLectureFile } from '#page/sharing/lecture-file.ts';
 import { downloadFile, getCsvSeparator, titleToFileName } from '#page/sharing/save-file.ts';
 import { buildLectureHash } from '#page/sharing/share.ts';
 import { CopyField, ShareOption } from '#page/sharing/share-dialog.tsx';
 import { type SlideNode, splitSlideText } from '#page/shell/slide/slide-blocks.ts';
 import { slideMarkdown } from '#page/shell/slide/slide-view.tsx';
 import type { FeatureSlotProps } from '#page/store/feature.ts';
+import { loadPicture } from '#page/store/picture-store.ts';
 import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { toItemOrigin } from '#page/store/scene/stop-selection.ts';
 import { appStore } from '#page/store/store.ts';
 import { createSceneTextLocalizer, useFeatureTexts } from '#page/store/texts.ts';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '#page/store/view/page-url.ts';
+import { listPictures } from '#scenario/library/pictures.ts';
 import { getItemName, type Lecture, type Playlist, type Slide } from '#scenario/library/playlist.ts';
-import { formatPlaylistFile } from '#scenario/library/playlist-file.ts';
 import { loadPlaylistScene } from '#scenario/library/scene.ts';
 import { isLinkTooLarge, isLinkTooLong } from '#scenario/links/link.ts';
 import { formatSceneLink, type LinkViewOptions } from '#scenario/links/scene-link.ts';
@@ -58,13 +60,15 @@ export default function ShareLectureDialog({ request }: { readonly request: Feat
   const link = useLectureLink(lecture, purpose, opensPresentation);
   const isLong = link !== null && (link.isTooLarge || isLinkTooLong(link.url));
 
-  const hasNotes = lecture.list.some(({ own }) => own !== undefined && hasSpeakerNotes(own.scenario));
+  const hasNotes = lecture.list.some(({ own, slide }) => (own ? hasSpeakerNotes(own.scenario) : slide?.notes));
+  const hasPictures = listPictures(lecture.list).length > 0;
   const whatIfs = lecture.list.flatMap((item) => item.whatIfs ?? []);
   const reportProblem = (problem: string): void => setProblems([problem]);
 
   return (
     <ModalDialog title={course.title(name)}>
       <div className="share-form">
+        {hasPictures && <p className="window-note">{course.noPictures}</p>}
         {link?.isTooLarge !== true && (
           <>
             <p className="window-note">{course.about(whatIfs.length)}</p>
@@ -82,7 +86,7 @@ export default function ShareLectureDialog({ request }: { readonly request: Feat
           <>
             <p className="window-note">{link.isTooLarge ? dialogs.share.tooLarge : course.tooLong}</p>
             <div className="share-row">
-              <SaveLectureButton {...request} purpose={purpose} />
+              <SaveLectureButton {...request} purpose={purpose} onProblem={reportProblem} />
             </div>
           </>
         )}
@@ -135,16 +139,20 @@ function useLectureLink(lecture: Lecture, purpose: LinkPurpose, opensPresentatio
   return built?.pending === pending ? built.link : null;
 }
 
-type FileProps = FeatureSlotProps['scenes'] & { readonly purpose: LinkPurpose };
+type FileProps = FeatureSlotProps['scenes'] & {
+  readonly purpose: LinkPurpose;
+  readonly onProblem: (problem: string) => void;
+};
 
 const toFileName = (lectureName: string): string => titleToFileName(lectureName) || 'raftlight';
 
-/** Saves what the link holds as a file. */
-function SaveLectureButton({ lecture, name, purpose }: FileProps) {
+/** Saves what the link holds, and the pictures, as a file. */
+function SaveLectureButton({ lecture, name, purpose, onProblem }: FileProps) {
   const { course } = useFeatureTexts(getPicturesTexts).figures;
   const save = async (): Promise<void> => {
-    const text = formatPlaylistFile(await discloseLecture(lecture, purpose));
+    const { text, problem } = await buildLectureFile(lecture, purpose);
     downloadFile(`${toFileName(name)}.raftlight.json`, text, 'application/json');
+    if (problem !== null) onProblem(problem);
   };
   return (
     <Button variant="secondary" onClick={() => void save()}>
@@ -153,8 +161,8 @@ function SaveLectureButton({ lecture, name, purpose }: FileProps) {
   );
 }
 
-function Exports(props: FileProps & { readonly onProblem: (problem: string) => void }) {
-  const { lecture, name, purpose } = props;
+function Exports(props: FileProps) {
+  const { lecture, name } = props;
   const { list } = lecture;
   const texts = useFeatureTexts(getPicturesTexts);
   const { course, handout } = texts.figures;
@@ -221,7 +229,7 @@ function Exports(props: FileProps & { readonly onProblem: (problem: string) => v
       <ShareOption title={course.files}>
         <SandboxWarning />
         <div className="share-row">
-          <SaveLectureButton lecture={lecture} name={name} purpose={purpose} />
+          <SaveLectureButton {...props} />
           <Button variant="secondary" disabled={!isReady} onClick={savePage}>
             {course.savePage}
           </Button>
@@ -295,8 +303,9 @@ async function* simulateScenes(list: Playlist, context: QuizContext): AsyncJob<r
   for (const item of list) {
     const whatIfs = yield* buildPrintedWhatIfs(item.whatIfs ?? [], context);
     if (item.slide !== undefined) {
-      if (item.slide.markdown !== undefined) await slideMarkdown.load();
-      all.push({ stops: [], story: [], whatIfs });
+      const { markdown, picture } = item.slide;
+      if (markdown !== undefined) await slideMarkdown.load();
+      all.push({ stops: [], story: [], whatIfs, pictureUrl: picture && (await loadPicture(picture)) });
       continue;
     }
 
@@ -335,7 +344,7 @@ function useCourseLinks(lecture: Lecture): CourseLinks | null {
 async function buildCourseLinks(lecture: Lecture): Promise<CourseLinks> {
   const embeds: string[] = [];
   for (const { whatIfs: _, ...item } of lecture.list)
-    embeds.push(await buildLinkHash({ list: [item] }, 'students', { mode: 'embed' }));
+    embeds.push(item.slide === undefined ? await buildLinkHash({ list: [item] }, 'students', { mode: 'embed' }) : '');
   const hash = await buildLinkHash(lecture, 'students');
   return { hash: (await isLinkTooLarge(hash, deflateCompression)) ? null : hash, embeds };
 }

@@ -207,6 +207,8 @@ export interface PrintedScene {
   readonly whatIfs?: readonly PrintedWhatIf[];
   /** A slide has this in place of stops and a story. */
   readonly slide?: Slide | undefined;
+  /** The data URL of the slide's picture, if this browser has it. */
+  readonly pictureUrl?: string | null | undefined;
 }
 
 /** A question on a handout. */

@@ -1,6 +1,6 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
-import { downloadFile, titleToFileName } from '#page/sharing/save-file.ts';
-import { formatWorkFile } from '#page/sharing/work-file.ts';
+import { titleToFileName } from '#page/sharing/save-file.ts';
+import { downloadWorkFile, formatWorkFile } from '#page/sharing/work-file.ts';
 import { appStore } from '#page/store/store.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
 import { hashLecture, NO_LECTURES, readLectures, writeLectures } from './lecture-storage.ts';
@@ -23,10 +23,15 @@ export function readBackup(text: string): SavedLecture | undefined {
   return readLectures(work.lectures).lectures[0];
 }
 
-export function saveBackup(lecture: SavedLecture): void {
+export async function saveBackup(lecture: SavedLecture): Promise<void> {
   const hash = hashLecture(lecture);
   const name = `${titleToFileName(lecture.title) || 'lecture'}-backup.raftlight.json`;
-  downloadFile(name, formatBackup(lecture, [hash]), 'application/json');
+  const problem = await downloadWorkFile(name, formatBackup(lecture, [hash]));
+  const { language, setNotice } = appStore.getState();
+  if (problem !== null) {
+    setNotice({ kind: 'problem', text: problem });
+    return;
+  }
 
   lectureStore.update((store) => {
     const current = store.lectures.map(hashLecture);
@@ -35,7 +40,6 @@ export function saveBackup(lecture: SavedLecture): void {
       backedUp: [hash, ...store.backedUp.filter((other) => other !== hash && current.includes(other))],
     };
   });
-  const { language, setNotice } = appStore.getState();
   setNotice({ kind: 'info', text: getLectureTexts(language).lectures.backup.saved });
 }
 

@@ -102,7 +102,7 @@ export default function Contents({ hasContinue = false }: { readonly hasContinue
         {hasBegun ? lectures.readCount(doneCount, rows.length) : lectures.holds(rows.length - slides, slides, whatIfs)}
       </p>
       {hasBegun && (
-        <div className="contents-progress" aria-hidden="true">
+        <div className="contents-progress" style={{ '--count': rows.length } as CSSProperties} aria-hidden="true">
           {rows.map(({ index, progress }) => (
             <span key={index} style={{ '--read': `${100 * getReadShare(progress)}%` } as CSSProperties} />
           ))}

@@ -1,4 +1,5 @@
 import './adopt-playlist.ts';
+import './prepare-neighbours.ts';
 import './progress.ts';
 import './what-ifs/watch-presentation.ts';
 import { Button } from '#page/controls/button.tsx';
@@ -23,6 +24,7 @@ import { isCoursePlaylist } from '#scenario/library/course.ts';
 import { isSelfStudyPlaylist } from '#scenario/library/playlist.ts';
 import { getStops, type Scenario } from '#scenario/types.ts';
 import { isEditorScreenShown } from './editor-state.ts';
+import { openSlides } from './import/slide-files.ts';
 import { findStoredVersion } from './saved-lectures.ts';
 import { getLectureLabels } from './texts/labels.ts';
 import { getWhatIfHeadline } from './what-ifs/open-what-if.ts';
@@ -33,6 +35,7 @@ declare module '#page/store/view/view-types.ts' {
     /** `add` gets the ID of the chosen lecture, or none for a new one. */
     addToLecture: { readonly add: (lectureId?: string) => void };
     library: object;
+    importSlides: { readonly files: readonly File[] };
     lectureProblems: {
       readonly problems: readonly { readonly text: string; readonly fix: () => void }[];
       readonly present: () => void;
@@ -78,6 +81,7 @@ export const lectureFeature: Feature = {
     event: EventSlot,
     slideFoot: KeptWhatIfs,
     speakerTools: KeptWhatIfs,
+    aboveShareLink: PicturesNote,
     share: ShareLectureRow,
     sceneCard: AddSceneButton,
     scriptEnd: AddScriptButton,
@@ -87,9 +91,11 @@ export const lectureFeature: Feature = {
   dialogs: {
     addToLecture: lazyComponent(() => import('./add-dialog.tsx'), 'dialog'),
     library: lazyComponent(() => import('./editor/library-dialog.tsx'), 'dialog'),
+    importSlides: lazyComponent(() => import('./import/import-dialog.tsx'), 'dialog'),
     lectureProblems: lazyComponent(() => import('./editor/problems-dialog.tsx'), 'dialog'),
   },
   headline: getWhatIfHeadline,
+  openSlides,
   openLink: (place, { afterOpen }) => {
     const opensContents = isLectureOpening(place);
     if (opensContents || appStore.getState().areContentsOpen) afterOpen(() => showContents(opensContents));
@@ -203,6 +209,12 @@ function KeptWhatIfs() {
       <WhatIfButtons />
     )
   );
+}
+
+function PicturesNote() {
+  const { noPictures } = useFeatureTexts(getLectureLabels);
+  const hasPictures = useAppState((state) => getActiveLecture(state).list.some(({ slide }) => slide?.picture));
+  return hasPictures && <p className="window-note">{noPictures}</p>;
 }
 
 function ShareLectureRow() {

@@ -1,10 +1,12 @@
 import './lectures.css';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { LazySceneThumbnail } from '#page/shell/route-page.tsx';
+import { usePicture } from '#page/store/picture-store.ts';
 import type { PlaylistItem, SceneRef, Slide } from '#scenario/library/playlist.ts';
 
 /** A small picture of a scene or a slide. */
 export function ItemPicture({ item }: { readonly item: PlaylistItem }) {
+  if (item.slide?.picture !== undefined) return <Thumbnail picture={item.slide.picture} />;
   if (item.slide !== undefined) return <SlideSketch slide={item.slide} />;
 
   // Typing changes no picture, so only another run draws a new one.
@@ -19,6 +21,29 @@ function ScenePicture({ scene }: { readonly scene: SceneRef }) {
       <LazySceneThumbnail scene={drawn} />
     </span>
   );
+}
+
+/** Loads its picture once it is in sight, since a lecture may have hundreds. */
+function Thumbnail({ picture }: { readonly picture: string }) {
+  const box = useRef<HTMLSpanElement>(null);
+  const [wasSeen, setSeen] = useState(false);
+  useEffect(() => {
+    if (wasSeen || box.current === null) return;
+    const observer = new IntersectionObserver((entries) => setSeen(entries.some((entry) => entry.isIntersecting)));
+    observer.observe(box.current);
+    return () => observer.disconnect();
+  }, [wasSeen]);
+
+  return (
+    <span ref={box} className="item-picture item-thumbnail">
+      {wasSeen && <ThumbnailImage picture={picture} />}
+    </span>
+  );
+}
+
+function ThumbnailImage({ picture }: { readonly picture: string }) {
+  const url = usePicture(picture);
+  return typeof url === 'string' && <img src={url} alt="" decoding="async" draggable={false} />;
 }
 
 const MAX_SKETCHED_LINES = 4;

@@ -75,11 +75,24 @@ export function withAllItemIds(lecture: SavedLecture): SavedLecture {
   return { ...lecture, entries };
 }
 
+interface StoredEntry extends Omit<LectureEntry, 'item'> {
+  readonly item: ItemJson;
+  /** A slide's speaker notes. Within the item, a tab of 0.16.0 would put them into its links. */
+  readonly slideNotes?: string | undefined;
+}
+
+function toStoredEntry({ item, ...entry }: LectureEntry): StoredEntry {
+  if (item.slide === undefined) return { ...entry, item: itemToJson(item) };
+  return { ...entry, item: { ...item, slide: omit(item.slide, 'notes') }, slideNotes: item.slide.notes };
+}
+
 function readEntry(stored: unknown): LectureEntry | null {
   try {
-    const entry = stored as Omit<LectureEntry, 'item'> & { readonly item: ItemJson };
+    const { slideNotes: notes, ...entry } = stored as StoredEntry;
     const item = itemFromJson(entry.item);
-    return item === null ? null : { ...entry, item };
+    if (item === null) return null;
+    const hasNotes = item.slide !== undefined && notes !== undefined;
+    return { ...entry, item: hasNotes ? { ...item, slide: { ...item.slide, notes } } : item };
   } catch {
     return null;
   }
@@ -108,9 +121,7 @@ export function readLectures(text: string | null): LectureStore {
 }
 
 /** Serializes an entry. Memoized, because each keystroke writes all lectures, and only one entry has changed. */
-const formatEntry = weakMemoize((entry: LectureEntry) => ({
-  json: JSON.stringify({ ...entry, item: itemToJson(entry.item) }),
-}));
+const formatEntry = weakMemoize((entry: LectureEntry) => ({ json: JSON.stringify(toStoredEntry(entry)) }));
 
 function writeLecture({ entries, unreadable = [], ...head }: SavedLecture): string {
   const written = entries.map((entry) => formatEntry(entry).json);

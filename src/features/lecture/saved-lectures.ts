@@ -84,8 +84,9 @@ export function createId(): string {
 
 export function createEntry(item: PlaylistItem): LectureEntry {
   const key = createId();
-  // All new slides are blank at first, so their default ID would pass a removed slide's ticks on to the next.
-  return { key, ...(item.slide !== undefined && { itemId: key }), item, waiting: [] };
+  // All typed slides are blank at first, so their default ID would pass a removed slide's ticks on to the next.
+  const isTyped = item.slide !== undefined && item.slide.picture === undefined;
+  return { key, ...(isTyped && { itemId: key }), item, waiting: [] };
 }
 
 /** Returns a record for a lecture, in which it and its items keep their IDs. It replaces no other record. */

@@ -269,7 +269,8 @@ function SpeakerNotes({ stops, index }: StopProps) {
   const stop = stops[index];
   const next = stops[index + 1];
   const afterwards = useAfterLastStopText();
-  const notes = stop?.notes === undefined ? speaker.noNotes : localize(stop.notes);
+  const slideNotes = useAppState((state) => getOpenSlide(state)?.notes);
+  const notes = stop?.notes === undefined ? (slideNotes ?? speaker.noNotes) : localize(stop.notes);
 
   return (
     <>

@@ -1,5 +1,5 @@
 import './lectures.css';
-import { useSyncExternalStore } from 'react';
+import { useEffect, useSyncExternalStore } from 'react';
 import { hash64 } from '#base/hash.ts';
 import { CardMenu } from '#features/learn/card-menu.tsx';
 import { getLearnLabels } from '#features/learn/texts/labels.ts';
@@ -14,6 +14,7 @@ import { RouteCard } from '#page/shell/route-card.tsx';
 import { LazySceneThumbnail, RoutePageHeader } from '#page/shell/route-page.tsx';
 import { RouteLink } from '#page/shell/top-bar.tsx';
 import { useAppState } from '#page/store/hooks.ts';
+import { deleteUnusedPictures } from '#page/store/picture-store.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
@@ -47,6 +48,8 @@ export default function TeachPage() {
   const saved = useSyncExternalStore(lectureStore.subscribe, getSavedLectures).filter((lecture) => !isBlank(lecture));
   const active = useAppState(getActiveLecture);
   const activeText = useAppState(({ linkOptions }) => linkOptions.list);
+
+  useEffect(() => void deleteUnusedPictures(), []);
 
   const findBorrowed = (text: string) => saved.find(({ borrowedFrom }) => borrowedFrom === hash64(text));
   const readyMade = READY_MADE.map((lecture) => ({ ...lecture, borrowed: findBorrowed(lecture.name) }));
@@ -160,7 +163,11 @@ function BackupLine({ lecture, name }: { readonly lecture: SavedLecture; readonl
   return (
     <p title={backup.why}>
       {backup.needed}{' '}
-      <Button variant="quiet" aria-label={backup.save + common.signs.colon + name} onClick={() => saveBackup(lecture)}>
+      <Button
+        variant="quiet"
+        aria-label={backup.save + common.signs.colon + name}
+        onClick={() => void saveBackup(lecture)}
+      >
         {backup.save}
       </Button>
     </p>
@@ -223,7 +230,7 @@ function LectureCard({ lecture, saved }: { readonly lecture: Lecture; readonly s
           {own !== undefined && (
             <>
               <EditCopyButton lecture={lecture} name={name} />
-              <Button variant="quiet" onClick={() => saveBackup(own)}>
+              <Button variant="quiet" onClick={() => void saveBackup(own)}>
                 {lectures.backup.save}
               </Button>
               <Button variant="quiet" onClick={() => void withEditor((editor) => editor.deleteLecture(own))}>

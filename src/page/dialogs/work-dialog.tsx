@@ -29,6 +29,7 @@ import {
   savedScenes,
   savedScripts,
 } from '../store/saved-work.ts';
+import { appStore } from '../store/store.ts';
 import { useFeatureTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
 import { closeRoute } from '../store/view/route.ts';
@@ -59,6 +60,17 @@ function openVersion(kind: WorkKind, id: string, version: PieceVersion): void {
   if (kind === 'scripts') void openScriptEditor({ kind: 'saved', id, text: version.text });
   else if (kind === 'notes') void resumeNotes(id, version);
   else for (const { openWork } of getFeatures()) openWork?.[kind]?.(version.text, id);
+}
+
+async function downloadVersion(kind: WorkKind, text: string): Promise<void> {
+  const { fileName } = KINDS[kind];
+  if (kind !== 'playlists') {
+    downloadFile(fileName, text);
+    return;
+  }
+
+  const problem = await downloadWorkFile(fileName, text);
+  if (problem !== null) appStore.getState().setNotice({ kind: 'problem', text: problem });
 }
 
 /** Returns the versions that are worth a row: each text once, and a blank one only if there is no other. */
@@ -103,6 +115,10 @@ export default function WorkDialog() {
   const { menus, dialogs, missing } = useFeatureTexts(getDialogTexts);
   const isUnsaved = useSyncExternalStore(subscribeToUnsavedWork, hasUnsavedWork);
   const [problems, setProblems] = useState<readonly string[]>([]);
+  const saveAll = async (): Promise<void> => {
+    const problem = await downloadWorkFile();
+    setProblems(problem === null ? [] : [problem]);
+  };
 
   return (
     <ModalDialog title={menus.work}>
@@ -111,7 +127,7 @@ export default function WorkDialog() {
         <PieceList key={kind} kind={kind} />
       ))}
       <div className="live-buttons work-file">
-        <Button variant="secondary" onClick={downloadWorkFile}>
+        <Button variant="secondary" onClick={() => void saveAll()}>
           {missing.saveWork}
         </Button>
         <OpenFileButton className="quiet" onProblem={(problem) => setProblems([problem])} />
@@ -189,7 +205,7 @@ function VersionRow({ kind, id, row: { item, isDeleted, toggle } }: PieceProps &
         <span>{isDeleted ? <del>{title || work.untitled}</del> : title || work.untitled}</span>{' '}
         {savedAtMs > 0 && <small>{dates.format(savedAtMs)}</small>}
       </Button>
-      <Button onClick={() => downloadFile(KINDS[kind].fileName, text)}>{work.download}</Button>
+      <Button onClick={() => void downloadVersion(kind, text)}>{work.download}</Button>
       {/* The second click of a double click would undo the first. */}
       <Button onClick={({ detail }) => detail < 2 && toggle()}>{isDeleted ? work.undo : work.delete}</Button>
     </div>

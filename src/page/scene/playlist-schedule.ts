@@ -29,7 +29,8 @@ const SLIDE_MINUTES = 2;
  * Any other list is a lecture, in which a scene may take less. A range counts only once its scene's stops have loaded.
  */
 export function buildPlaylistSchedule(list: Playlist): readonly ScheduledItem[] {
-  const isSelfStudy = list.every(({ own }) => own === undefined) && isSelfStudyPlaylist(formatPlaylist(list));
+  const isSelfStudy =
+    list.every(({ own, slide }) => (own ?? slide) === undefined) && isSelfStudyPlaylist(formatPlaylist(list));
   const isLecture = list.length > 1 && !isSelfStudy;
   let from = 0;
   return list.map((item) => {

@@ -13,6 +13,7 @@ import {
   type PlaylistItem,
   restoreLecture,
   type SceneRef,
+  type Slide,
 } from '#scenario/library/playlist.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
@@ -20,7 +21,7 @@ import type { Scenario } from '#scenario/types.ts';
 import { getCurrentRun, type RunState } from '../store/current-run.ts';
 import { beginNavigation } from '../store/navigation.ts';
 import { pickPlaylist } from '../store/place.ts';
-import { withLoadError } from '../store/resource-loading.ts';
+import { loadWithRetry, withLoadError } from '../store/resource-loading.ts';
 import { toItemOrigin } from '../store/scene/stop-selection.ts';
 import { appStore } from '../store/store.ts';
 import type { AppState, ScenarioOrigin } from '../store/types.ts';
@@ -161,6 +162,7 @@ export async function openItem({ item, index }: ItemTarget, onOpened?: () => voi
 
   const { setNotice } = appStore.getState();
   const showStart = found.ok ? await prepareItemStart(item, found.value) : undefined;
+  if (item.slide !== undefined) await prepareSlide(item.slide);
   if (navigation.isSuperseded()) return;
 
   if (found.ok) openTool('scene', { scenario: found.value, source: toItemOrigin(item) });
@@ -180,6 +182,13 @@ async function prepareItemStart(item: PlaylistItem, scenario: Scenario): Promise
   const { showRangeStart } = await withLoadError('scene', itemStops.load());
   await loadScriptStops(scenario);
   return showRangeStart;
+}
+
+const pictureDecoder = lazyModule(() => import('./decode-picture.ts'));
+
+/** Loads a slide's picture, if it has one. Await this before the slide is shown, so that the screen is never blank. */
+export async function prepareSlide({ picture }: Slide): Promise<void> {
+  if (picture !== undefined) await (await loadWithRetry('rest', pictureDecoder.load)).decodePicture(picture);
 }
 
 export const itemStops = lazyModule(() => import('./item-stops.ts'));

@@ -15,6 +15,7 @@ import {
 } from '../store/stored-place.ts';
 import type { AppState, Place } from '../store/types.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
+import { prepareSlide } from './playlist.ts';
 
 /**
  * Syncs the speaker's window and the projector window within one browser, without a server. The window used last
@@ -76,6 +77,7 @@ export function syncPresentationWindows(): () => void {
   // Until it receives its first message, the projector shows an unrelated scene, which it must not broadcast to
   // the speaker's window.
   let isSynced = isSpeaker;
+  let latest: ShowMessage | undefined;
   const lead = (): void => {
     leads = isSpeaker || (isSynced && !appStore.getState().overlay.frozen);
     if (leads) usedAtMs = Date.now();
@@ -92,7 +94,9 @@ export function syncPresentationWindows(): () => void {
     if (data.kind === 'frozen') updateOverlay({ frozen: true });
     if (data.kind !== 'show') return;
     isSynced = true;
-    void loadPlaceDependencies(data.place).then(() => show(data));
+    latest = data;
+    // Each message has the whole state, so one that has been overtaken is not needed.
+    void prepare(data.place).then(() => latest === data && show(data));
   };
 
   const listening = new AbortController();
@@ -113,6 +117,11 @@ export function syncPresentationWindows(): () => void {
     clearTimeout(timer);
     channel.close();
   };
+}
+
+async function prepare(place: StoredPlace): Promise<void> {
+  await loadPlaceDependencies(place);
+  if (place.source?.kind === 'slide') await prepareSlide(place.source.slide);
 }
 
 function withSharedFields(place: Place, shared: Place): Place {

@@ -6,6 +6,7 @@ import {
   type Lecture,
   needsListLink,
   type PlaylistItem,
+  type Slide,
 } from '#scenario/library/playlist.ts';
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
@@ -21,7 +22,7 @@ import { scriptRuntimePort } from '../store/ports.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { getScriptLine } from '../store/script/script.ts';
 import { isPresentationMode } from '../store/selectors.ts';
-import type { AppState, Branch } from '../store/types.ts';
+import type { AppState, Branch, ScenarioOrigin } from '../store/types.ts';
 import { PLAIN_PICTURE } from '../store/view/pane-choice.ts';
 import { toLinkDebug } from './link-debug.ts';
 
@@ -72,6 +73,7 @@ export async function disclose(state: AppState, purpose: LinkPurpose): Promise<D
     ...pickFields(state, DISCLOSED_FIELDS),
     ...getSharedPanes(state, presentsCode),
     scenario: await discloseScenario(state.scenario, purpose),
+    source: discloseOrigin(state.source, purpose),
     branches: await Promise.all(state.branches.map((branch) => discloseBranch(state, branch, purpose))),
     linkOptions: await discloseView(state, purpose),
     notes: hasNotes ? state.notes : [],
@@ -103,7 +105,7 @@ export async function hasSpeakerNotes(state: AppState): Promise<boolean> {
   const listPrivateParts = (each: Disclosed['state']): unknown[] => {
     const ownBranches = each.branches.filter(({ setup }) => (setup ?? each).source.kind !== 'scene');
     const scenarios = ownBranches.map((branch) => getBranchScenario(each, branch));
-    return [each.linkOptions.list, scenarios.map(({ beats, script }) => [beats, script?.text])];
+    return [each.linkOptions.list, each.source, scenarios.map(({ beats, script }) => [beats, script?.text])];
   };
   return !isDeepEqual(listPrivateParts((await disclose(state, 'recipient')).state), listPrivateParts(state));
 }
@@ -116,7 +118,16 @@ async function discloseBranch(state: AppState, branch: Branch, purpose: LinkPurp
   const isShown = id === state.branchId || id === state.besideId;
   const isPublic = setup.source.kind === 'scene' || listLinkedBranches(state).includes(branch);
   const scenario = isShown || isPublic ? setup.scenario : await withoutDeletedComments(setup.scenario, state.scenario);
-  return { ...copy, setup: { ...setup, scenario: await discloseScenario(scenario, purpose) } };
+  const source = discloseOrigin(setup.source, purpose);
+  return { ...copy, setup: { ...setup, source, scenario: await discloseScenario(scenario, purpose) } };
+}
+
+function discloseOrigin(source: ScenarioOrigin, purpose: LinkPurpose): ScenarioOrigin {
+  return source.kind === 'slide' ? { ...source, slide: discloseSlide(source.slide, purpose) } : source;
+}
+
+function discloseSlide(slide: Slide, purpose: LinkPurpose): Slide {
+  return permits(purpose, 'speakerNotes') ? slide : omit(slide, 'notes');
 }
 
 /**
@@ -159,6 +170,7 @@ async function discloseItem(item: PlaylistItem, purpose: LinkPurpose): Promise<P
   });
 
   const copy = { ...item };
+  if (copy.slide !== undefined) copy.slide = discloseSlide(copy.slide, purpose);
   if (copy.own !== undefined) copy.own = { ...copy.own, scenario: await discloseScenario(copy.own.scenario, purpose) };
   if (copy.whatIfs !== undefined) copy.whatIfs = await Promise.all(copy.whatIfs.map(discloseWhatIf));
   return copy;

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { Button } from '../controls/button.tsx';
 import { useTexts } from '../store/texts.ts';
 import { closeDialog } from '../store/view/open-dialog.ts';
-import { openScenarioFile } from './open-file.ts';
+import { openAsSlides, openScenarioFile } from './open-file.ts';
 
 /** Opens a scenario or playlist file that the user chooses. */
 export function OpenFileButton(props: { readonly className: string; readonly onProblem: (problem: string) => void }) {
@@ -10,7 +10,7 @@ export function OpenFileButton(props: { readonly className: string; readonly onP
   const input = useRef<HTMLInputElement>(null);
 
   const open = async (file: File | undefined): Promise<void> => {
-    if (file === undefined) return;
+    if (file === undefined || openAsSlides([file])) return;
     const result = await openScenarioFile(file);
     if (result.kind === 'problem') props.onProblem(result.message);
     else closeDialog();

@@ -3,7 +3,8 @@ import { listCodeWarnings, prepareScenario } from '#scenario/checks/check-code.t
 import { findUnusedInput, withoutSecrets } from '#scenario/checks/unused-input.ts';
 import { isScript } from '#scenario/is-script.ts';
 import { decodeFileText } from '#scenario/json/json-text.ts';
-import { isPlaylistFile, parsePlaylistFile } from '#scenario/library/playlist-file.ts';
+import { BYTES_PER_MB, MAX_PICTURE_FILE_MB } from '#scenario/library/pictures.ts';
+import { isPlaylistFile, parsePlaylistFileWithPictures } from '#scenario/library/playlist-file.ts';
 import { parseScenarioFile } from '#scenario/parse.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import { runJob } from '#scheduler/run-job.ts';
@@ -15,8 +16,9 @@ import { openLecture } from '../scene/playlist.ts';
 import { scriptReaderPort } from '../script/reader-port.ts';
 import { getCurrentBranch, getCurrentRun } from '../store/current-run.ts';
 import { getFeatures } from '../store/feature.ts';
-import { beginNavigation } from '../store/navigation.ts';
+import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { createToolPlace } from '../store/new-place.ts';
+import { holdPictures, storePictures } from '../store/picture-store.ts';
 import { clampCursorToRun } from '../store/playback/playhead.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
@@ -24,36 +26,59 @@ import type { Place, ScenarioOrigin } from '../store/types.ts';
 import { showContents } from '../store/view/view-actions.ts';
 import { findInvalidQuestion } from './invalid-question.ts';
 import { type OpenLinkResult, SUPERSEDED } from './link-result.ts';
+import { getSharingTexts } from './texts/index.ts';
 import { addWorkFile, isWorkFile } from './work-file.ts';
 
-/** Larger files are rejected without being read. */
+/** Larger files are rejected without being read, unless they may have pictures. */
 const MAX_FILE_BYTES = 8_000_000;
 
+/** A lecture and a file of work say what they are within this many bytes. */
+const HEAD_BYTES = 200;
+
+async function findSizeProblem(file: File): Promise<string | null> {
+  if (file.size <= MAX_FILE_BYTES) return null;
+
+  const { links, slidePictures } = getSharingTexts(appStore.getState().language);
+  const head = await file.slice(0, HEAD_BYTES).text();
+  if (!isWorkFile(head) && !isPlaylistFile(head)) return links.fileTooLarge;
+  return file.size > MAX_PICTURE_FILE_MB * BYTES_PER_MB ? slidePictures.fileTooLarge(MAX_PICTURE_FILE_MB) : null;
+}
+
+async function openLectureFile(text: string, navigation: Navigation): Promise<OpenLinkResult> {
+  const read = await runJob(parsePlaylistFileWithPictures(text));
+  if (!read.ok) return { kind: 'problem', message: read.error };
+  const { lecture, pictures } = read.value;
+  const rangeProblem = await findRangeProblem(lecture.list);
+  if (rangeProblem !== null) return { kind: 'problem', message: rangeProblem };
+
+  holdPictures(pictures);
+  const isStored = await storePictures(pictures);
+  if (navigation.isSuperseded()) return SUPERSEDED;
+  await openLecture(lecture, 0, () => showContents(true));
+
+  const { language, setNotice } = appStore.getState();
+  if (!isStored) setNotice({ kind: 'problem', text: getSharingTexts(language).slidePictures.onlyInThisTab });
+  return { kind: 'fine' };
+}
+
 /** Opens a scenario, script, playlist or file of work. Errors give their location, and warnings are shown as a notice. */
-export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<OpenLinkResult> {
+export async function openScenarioFile(file: File): Promise<OpenLinkResult> {
   const navigation = beginNavigation();
   const source: ScenarioOrigin = { kind: 'file', name: file.name };
   const { language } = appStore.getState();
   const texts = getTexts(language);
   const { links } = texts;
-  if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
+  const sizeProblem = await findSizeProblem(file);
+  if (sizeProblem !== null) return { kind: 'problem', message: sizeProblem };
 
   const bytes = new Uint8Array(await file.arrayBuffer());
   const { text } = decodeFileText(bytes);
   if (isWorkFile(text)) {
-    const problem = addWorkFile(text);
+    const problem = await addWorkFile(text);
     return problem === null ? { kind: 'fine' } : { kind: 'problem', message: problem };
   }
 
-  if (isPlaylistFile(text)) {
-    const lecture = parsePlaylistFile(text);
-    if (!lecture.ok) return { kind: 'problem', message: lecture.error };
-    const rangeProblem = await findRangeProblem(lecture.value.list);
-    if (rangeProblem !== null) return { kind: 'problem', message: rangeProblem };
-    if (navigation.isSuperseded()) return SUPERSEDED;
-    await openLecture(lecture.value, 0, () => showContents(true));
-    return { kind: 'fine' };
-  }
+  if (isPlaylistFile(text)) return openLectureFile(text, navigation);
 
   // An image or an archive has enough words in it to pass for a script.
   const isBinary = text.includes('\0');
@@ -105,11 +130,18 @@ function withScriptInSight(place: Place): Place {
   return { ...place, scriptDraft: script.text, cursor: clampCursorToRun(timeline, { step, atUs: 0 }) };
 }
 
+/** Hands files to the feature that makes slides of them. Returns false if none takes them. */
+export function openAsSlides(files: readonly File[]): boolean {
+  return getFeatures().some(({ openSlides }) => openSlides?.(files));
+}
+
 /**
- * Tries a single file as a scenario first, then offers the files to the features. Shows a notice if that file is
+ * Takes slides as slides. Otherwise tries a single file as a scenario first, then offers the files to the features. Shows a notice if that file is
  * unreadable.
  */
 export async function openDroppedFiles(files: readonly File[]): Promise<void> {
+  if (openAsSlides(files)) return;
+
   const [file, ...more] = files;
   const outcome = file === undefined || more.length > 0 ? null : await openScenarioFile(file);
   if (outcome !== null && outcome.kind !== 'problem') return;

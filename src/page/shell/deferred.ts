@@ -1,4 +1,5 @@
 import './print.css';
+import { lazyModule } from '#base/lazy-module.ts';
 import { getPageSignal } from '#scheduler/page-lifetime.ts';
 import { getTexts } from '#texts/index.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
@@ -39,6 +40,8 @@ function getFailedResource(reason: unknown, failed: WeakSet<Error>): LoadableRes
   return reason instanceof Error && failed.has(reason) ? 'rest' : null;
 }
 
+const fileOpener = lazyModule(() => import('../sharing/open-file.ts'));
+
 /** Opens files dropped anywhere on the page, as a scenario or with a feature that recognizes them. */
 export function listenToFileDrops(): void {
   const carriesFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
@@ -51,9 +54,7 @@ export function listenToFileDrops(): void {
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
     event.preventDefault();
-    void withLoadError('file', import('../sharing/open-file.ts')).then(({ openDroppedFiles }) =>
-      openDroppedFiles(files),
-    );
+    void withLoadError('file', fileOpener.load()).then(({ openDroppedFiles }) => openDroppedFiles(files));
   };
   document.addEventListener('drop', onDrop, { signal: getPageSignal() });
 }

@@ -48,8 +48,10 @@ function UnsavedWorkWarning() {
   const isProjected = useLayout().shell === 'presentation';
   if (!isUnsaved || isProjected) return null;
 
-  const save = async (): Promise<void> =>
-    (await withLoadError('file', import('../sharing/work-file.ts'))).downloadWorkFile();
+  const save = async (): Promise<void> => {
+    const problem = await (await withLoadError('file', import('../sharing/work-file.ts'))).downloadWorkFile();
+    if (problem !== null) appStore.getState().setNotice({ kind: 'problem', text: problem });
+  };
   return (
     <p className="notice-box notice-message">
       <span role="alert">{notSaved}</span>

@@ -37,6 +37,8 @@ export interface Feature {
   readonly refuseAction?: (action: ClusterAction, context: CommandContext) => string | null;
   /** Opens files that are not scenarios. Resolves to false if the feature does not recognize them. */
   readonly openFiles?: (files: readonly File[]) => Promise<boolean>;
+  /** Begins to make slides of files, before any is read. Returns false unless all of them are of a kind for that. */
+  readonly openSlides?: (files: readonly File[]) => boolean;
   /** Returns overrides for parts of the headline, or null. */
   readonly headline?: (
     state: AppState,

@@ -12,14 +12,18 @@ export function getLectureId(lecture: Lecture): string {
 
 function getDefaultName(item: PlaylistItem): string {
   if (item.slide === undefined) return getItemName(item);
-  const { title, text, markdown } = item.slide;
-  return hash64(title || JSON.stringify({ title, text, markdown }));
+  const { title, text, markdown, picture } = item.slide;
+  return picture ?? hash64(title || JSON.stringify({ title, text, markdown }));
 }
 
 /** Returns for each item its name and the number of earlier items with that name, such as `split-vote 0`. */
 export function listDefaultItemIds(list: Playlist): string[] {
-  const names = list.map(getDefaultName);
-  return names.map((name, index) => `${name} ${names.slice(0, index).filter((other) => other === name).length}`);
+  const counts = new Map<string, number>();
+  return list.map(getDefaultName).map((name) => {
+    const earlier = counts.get(name) ?? 0;
+    counts.set(name, earlier + 1);
+    return `${name} ${earlier}`;
+  });
 }
 
 export function listItemIds({ list, itemIds = {} }: Lecture): string[] {

@@ -16,7 +16,7 @@ import {
 export const MAX_ITEM_MINUTES = 600;
 
 /** The limits on a slide's input. A slide stops fitting the screen much earlier, which the editor reports. */
-export const MAX_SLIDE_LENGTH = { title: 200, text: 10_000 };
+export const MAX_SLIDE_LENGTH = { title: 200, text: 10_000, notes: 10_000 };
 
 export const MAX_TITLE_LENGTH = 200;
 export const MAX_OUTCOME_LENGTH = 1000;
@@ -84,6 +84,8 @@ const slideItemSchema = objectSchema({
     title: v.exactOptional(textSchema(MAX_SLIDE_LENGTH.title)),
     text: v.exactOptional(textSchema(MAX_SLIDE_LENGTH.text)),
     markdown: v.exactOptional(textSchema(MAX_SLIDE_LENGTH.text)),
+    picture: v.exactOptional(patternSchema(/^[0-9a-f]{16}$/, 'the hash of one of the file’s "pictures"')),
+    notes: v.exactOptional(textSchema(MAX_SLIDE_LENGTH.notes)),
   }),
   minutes: v.exactOptional(minutesSchema),
   whatIfs: whatIfsSchema,

@@ -55,9 +55,13 @@ export interface SceneItem extends SceneRef, ItemOptions {
 
 export interface Slide {
   readonly title: string;
-  /** Plain text, in which an indented line is code. Empty if the slide has `markdown`. */
+  /** Plain text, in which an indented line is code. Empty with `markdown`. With `picture`, it is for screen readers. */
   readonly text: string;
   readonly markdown?: string;
+  /** The hash of a picture that fills the slide (pictures.ts). */
+  readonly picture?: string;
+  /** The speaker notes. Never empty. */
+  readonly notes?: string;
 }
 
 interface SlideItem extends Partial<Record<keyof SceneRef | 'selection', never>>, ItemOptions {
@@ -79,8 +83,10 @@ export interface Lecture {
   readonly list: Playlist;
 }
 
-/** The most items in a playlist. More would make links too long to send. */
+/** The most items in a list of names, and in version 1 of the format. */
 export const MAX_PLAYLIST_LENGTH = 80;
+
+export const MAX_LECTURE_ITEMS = 500;
 
 /** The scenes of the 90-minute lecture. The remaining scenes are for homework and labs. */
 export const LECTURE_PLAYLIST: readonly SceneRef[] = SCENES.filter(
@@ -157,19 +163,21 @@ export function formatSceneRef({ id, variant }: SceneRef): string {
   return variant === null ? id : `${id}/${variant}`;
 }
 
-export const PLAYLIST_VERSION = 1;
+export const PLAYLIST_VERSION = 2;
 
 type SceneJson = string | (OwnScene & { readonly id: string });
 export type ItemJson = SceneJson | SlideItem | (StopSelection & ItemOptions & { readonly scene: SceneJson });
 
 interface PlaylistJson extends Omit<Lecture, 'list'> {
-  readonly raftlightPlaylist: typeof PLAYLIST_VERSION;
+  readonly raftlightPlaylist: number;
   readonly scenes: readonly ItemJson[];
 }
 
+/** Writes version 1 wherever that can hold the lecture, so that older releases open it. */
 export function lectureToJson({ id, title, itemIds, list }: Lecture): PlaylistJson {
+  const hasNewMembers = list.some(({ slide }) => (slide?.picture ?? slide?.notes) !== undefined);
   return {
-    raftlightPlaylist: PLAYLIST_VERSION,
+    raftlightPlaylist: hasNewMembers || list.length > MAX_PLAYLIST_LENGTH ? PLAYLIST_VERSION : 1,
     ...(id && { id }),
     ...(title && { title }),
     scenes: list.map(itemToJson),

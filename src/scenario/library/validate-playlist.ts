@@ -11,10 +11,11 @@ import {
   type ItemJson,
   itemFromJson,
   type Lecture,
-  MAX_PLAYLIST_LENGTH,
+  MAX_LECTURE_ITEMS,
   PLAYLIST_VERSION,
   type PlaylistItem,
   type SceneItem,
+  type Slide,
 } from './playlist.ts';
 import { lectureNameSchema, playlistItemSchema } from './playlist-schema.ts';
 
@@ -22,8 +23,6 @@ import { lectureNameSchema, playlistItemSchema } from './playlist-schema.ts';
  * Validates playlists that come from a file or a link (docs/reference/scenario-format.md, Playlists). Errors are in
  * English.
  */
-
-const EMPTY_SLIDE = { title: '', text: '' };
 
 export function validatePlaylist(json: unknown): Result<Lecture, string> {
   const {
@@ -35,13 +34,13 @@ export function validatePlaylist(json: unknown): Result<Lecture, string> {
   } = (json ?? {}) as { readonly [member: string]: unknown };
   if (typeof version === 'number' && version > PLAYLIST_VERSION)
     return fail(`This lecture has version ${version}. Open it with a newer Raftlight.`);
-  if (version !== PLAYLIST_VERSION)
-    return fail(`This is not a lecture: expected { "raftlightPlaylist": ${PLAYLIST_VERSION}, "scenes": [...] }.`);
+  if (version !== 1 && version !== PLAYLIST_VERSION)
+    return fail('This is not a lecture: expected { "raftlightPlaylist": 1, "scenes": [...] }.');
   if (!Array.isArray(scenes) || scenes.length === 0)
     return fail('This lecture has no scenes. List at least one under "scenes", such as ["split-vote"].');
-  if (scenes.length > MAX_PLAYLIST_LENGTH)
+  if (scenes.length > MAX_LECTURE_ITEMS)
     return fail(
-      `This lecture has ${scenes.length} scenes and slides, but a lecture can hold only ${MAX_PLAYLIST_LENGTH}. Split it into several files.`,
+      `This lecture has ${scenes.length} scenes and slides, but a lecture can hold only ${MAX_LECTURE_ITEMS}. Split it into several files.`,
     );
 
   const name = v.safeParse(lectureNameSchema, {
@@ -92,16 +91,30 @@ function validateItem(written: unknown): Result<PlaylistItem, string> {
     return fail(`“${name.slice(0, 60)}” is not in the library. Correct or remove it.`);
   }
   if (item.slide !== undefined) {
-    // A file may leave out any member.
-    const { title, text, markdown } = { ...EMPTY_SLIDE, ...item.slide };
-    if (markdown === undefined) return ok({ ...item, slide: { title, text: text.replaceAll('\r\n', '\n') } });
-    if (text !== '') return fail('a slide has either "text" or "markdown". Move one into the other.');
-    return ok({ ...item, slide: { title, text, markdown: markdown.replaceAll('\r\n', '\n') } });
+    const slide = validateSlide(item.slide);
+    return slide.ok ? ok({ ...item, slide: slide.value }) : slide;
   }
 
   const { from = 1, to = from } = item.selection ?? {};
   if (to < from) return fail(`"from" is ${from}, which is after "to", ${to}. Swap or correct them.`);
   return validateOwnScene(item);
+}
+
+/** A file may leave out any member. */
+function validateSlide({ title = '', text = '', markdown, notes, ...others }: Partial<Slide>): Result<Slide, string> {
+  if (markdown !== undefined && text !== '')
+    return fail('a slide has either "text" or "markdown". Move one into the other.');
+  if (markdown !== undefined && others.picture !== undefined)
+    return fail('a slide has either "picture" or "markdown". Make two slides of it.');
+
+  const withLineFeeds = (written: string): string => written.replaceAll('\r\n', '\n');
+  return ok({
+    title,
+    text: withLineFeeds(text),
+    ...(markdown !== undefined && { markdown: withLineFeeds(markdown) }),
+    ...others,
+    ...(notes && { notes: withLineFeeds(notes) }),
+  });
 }
 
 function validateOwnScene(item: SceneItem): Result<SceneItem, string> {

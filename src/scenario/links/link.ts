@@ -183,12 +183,21 @@ interface ListLink extends Pick<SceneLink, 'position' | 'fingerprint' | 'view'>,
   readonly index: number;
 }
 
+/** A link has no room for a picture or its text. The hash stays, for a browser that has the picture. */
+function toLinkedJson(lecture: Lecture): ReturnType<typeof lectureToJson> {
+  const shorten = (item: PlaylistItem): PlaylistItem => {
+    if (item.slide === undefined) return item;
+    return item.slide.picture === undefined ? item : { ...item, slide: { ...item.slide, text: '' } };
+  };
+  return lectureToJson({ ...lecture, list: lecture.list.map(shorten) });
+}
+
 /** Returns the URL hash of a link that embeds a playlist. It parses as a scene or run link with `view.list`. */
 export async function encodeListLink(link: ListLink, compression: Compression): Promise<string> {
   const view = omit(toStoredView(link.view), 'list', 'item');
   const { index, position, fingerprint } = link;
   const moment = position === null ? {} : { position, fingerprint };
-  const json = JSON.stringify(await withPackedCode({ playlist: lectureToJson(link), index, ...moment, view }));
+  const json = JSON.stringify(await withPackedCode({ playlist: toLinkedJson(link), index, ...moment, view }));
   const packed = toBase64url(await compression.deflate(asciiBytes(json)));
   return `#/list/v${LATEST_LINK_VERSION}.${packed}.${computeChecksum(packed)}`;
 }
@@ -204,7 +213,7 @@ export function appendLinkPlaylist(
   listed: Lecture & Pick<ListLink, 'index'>,
   compression: Compression,
 ): Promise<string> {
-  return appendPart(hash, 'playlist', { playlist: lectureToJson(listed), index: listed.index }, compression);
+  return appendPart(hash, 'playlist', { playlist: toLinkedJson(listed), index: listed.index }, compression);
 }
 
 export function appendLinkRuns(hash: string, runs: LinkRuns, compression: Compression): Promise<string> {

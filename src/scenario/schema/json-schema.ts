@@ -24,17 +24,18 @@ export function playlistJsonSchema(): JsonSchema {
   const shared = new JsonSchemaBuilder();
   const { id, title } = lectureNameSchema.members;
   const scenes = { type: 'array', minItems: 1, items: shared.convert(playlistItemSchema) };
-  const itemIds = { type: 'object', additionalProperties: { type: 'string' } };
+  const strings = { type: 'object', additionalProperties: { type: 'string' } };
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: 'A Raftlight lecture',
     type: 'object',
     properties: {
-      raftlightPlaylist: { const: 1 },
+      raftlightPlaylist: { enum: [1, 2] },
       id: shared.convert(id),
       title: shared.convert(title),
       scenes,
-      itemIds,
+      itemIds: strings,
+      pictures: strings,
     },
     required: ['raftlightPlaylist', 'scenes'],
     definitions: shared.definitions(),

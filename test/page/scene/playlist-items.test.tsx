@@ -189,7 +189,7 @@ it('a range past the end of its scene is refused in a file, and reported in a li
   const list = [{ slide }, trap({ from: 3, to: 20 })];
   const bytes = new TextEncoder().encode(formatPlaylistFile({ list }));
   await tab.load('#/');
-  const file = { name: 'list.json', size: bytes.length, arrayBuffer: () => Promise.resolve(bytes.buffer) };
+  const file = { name: 'list.json', size: bytes.length, arrayBuffer: () => Promise.resolve(bytes.buffer) } as File;
   expect(await openScenarioFile(file)).toEqual({ kind: 'problem', message: en.playlists.noSuchStop(2, 20, 13) });
 
   await present(list);

@@ -35,7 +35,7 @@ async function open(arrival: FuzzInput): Promise<OpenLinkResult> {
           name: 'mutated.json',
           size: arrival.file.length,
           arrayBuffer: () => Promise.resolve(Uint8Array.from(arrival.file).buffer),
-        })
+        } as File)
   ).finally(() => {
     isOver = true;
   });

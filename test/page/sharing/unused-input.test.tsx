@@ -20,7 +20,7 @@ it.each([
 ])('a file with %j opens with its notice', async (members, notice) => {
   const text = JSON.stringify({ raftlight: 1, servers: 3, ...members });
   const arrayBuffer = () => Promise.resolve(new TextEncoder().encode(text).buffer);
-  expect(await openScenarioFile({ name: 'a.json', size: text.length, arrayBuffer })).toEqual({ kind: 'fine' });
+  expect(await openScenarioFile({ name: 'a.json', size: text.length, arrayBuffer } as File)).toEqual({ kind: 'fine' });
   expect(readNotice()).toMatch(notice);
 });
 

@@ -156,7 +156,7 @@ it('takes over the programs that version 0.14 could not write', async () => {
 it.each([
   '{ "raftlightWork": 1, "work": { "scripts": "[\\"S1 wins\\"]", "programs": "[{" } }',
   '{ "raftlightWork": 1, "work": { "scripts": "[\\"S1 wins\\"]", "unknown": "" } }',
-  '{ "raftlightWork": 2, "work": { "scripts": "[\\"S1 wins\\"]" } }',
+  '{ "raftlightWork": 3, "work": { "scripts": "[\\"S1 wins\\"]" } }',
   '{ "raftlightWork": 1, "work": { "scripts',
 ])('adds nothing from the file %s', async (text) => {
   expect(await openFile(text)).toEqual({ kind: 'problem', message: en.workFile.unreadableFile });

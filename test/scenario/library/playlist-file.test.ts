@@ -40,10 +40,10 @@ describe('a playlist with own scenes', () => {
   };
   it.each([
     ['{ "raftlightPlaylist": 1, ', /line 1/i],
-    ['{ "raftlightPlaylist": 2 }', /version 2\. Open it with a newer Raftlight/],
+    ['{ "raftlightPlaylist": 3 }', /version 3\. Open it with a newer Raftlight/],
     ['null', /not a lecture/],
     [fileWith(), /has no scenes/],
-    [fileWith(...Array<string>(200).fill('same-log')), /has 200 scenes and slides, but a lecture can hold only 80/],
+    [fileWith(...Array<string>(501).fill('same-log')), /has 501 scenes and slides, but a lecture can hold only 500/],
     ['{ "raftlightPlaylist": 1, "title": 7, "scenes": ["lease"] }', /title: expected a string/],
     [fileWith({ slide: { text: 'a', markdown: 'b' } }), /either "text" or "markdown"/],
     [fileWith({ scene: 'lease', whatIfs: [{ id: 'a' }] }), /whatIfs\.0\.stop: this field is missing/],

@@ -13,6 +13,7 @@ import { openDialog } from '#page/store/view/open-dialog.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { saveBackup, useNeedsBackup } from '../backups.ts';
 import { closeSceneEditor } from '../editor-state.ts';
+import { usePastedSlides } from '../import/use-pasted-slides.ts';
 import { getLectureName } from '../lecture-names.ts';
 import { findSavedLecture, lectureStore, type SavedLecture, toLecture } from '../saved-lectures.ts';
 import { ScreenBar } from '../screen-bar.tsx';
@@ -69,6 +70,7 @@ function LectureBar({ lecture: saved }: { readonly lecture: SavedLecture }) {
   const isEmpty = lecture.list.length === 0;
   // A new lecture asks for its name first.
   const titleField = useRequestedFocus<HTMLInputElement>(isEmpty);
+  usePastedSlides();
   const share = (): void =>
     openDialog({ kind: 'lecture', name: getLectureName(lecture, appStore.getState().language), lecture });
 
@@ -133,7 +135,7 @@ function BackupButton({ lecture }: { readonly lecture: SavedLecture }) {
   const { backup } = useFeatureTexts(getLectureTexts).lectures;
   return (
     useNeedsBackup(lecture, true) && (
-      <Button variant="tinted" title={backup.why} onClick={() => saveBackup(lecture)}>
+      <Button variant="tinted" title={backup.why} onClick={() => void saveBackup(lecture)}>
         {backup.short}
       </Button>
     )

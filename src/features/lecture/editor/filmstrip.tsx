@@ -8,6 +8,7 @@ import { useFeatureTexts } from '#page/store/texts.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import type { PlaylistItem } from '#scenario/library/playlist.ts';
+import { chooseSlideFiles } from '../import/choose-files.ts';
 import { ItemPicture } from '../item-picture.tsx';
 import { type LectureEntry, type SavedLecture, toLecture } from '../saved-lectures.ts';
 import { getLectureTexts } from '../texts/index.ts';
@@ -19,6 +20,11 @@ import { useReorder } from './use-reorder.ts';
 
 /** What *Add* offers, each with an item that illustrates it. */
 const ADDITIONS = [
+  {
+    kind: 'files',
+    add: chooseSlideFiles,
+    sample: { slide: { title: 'Your slides', text: 'the first line of a page\nthe second one' } },
+  },
   { kind: 'library', add: () => openDialog({ kind: 'library' }), sample: { id: 'repairing-logs', variant: null } },
   { kind: 'script', add: addScript, sample: { id: 'up-to-date-log', variant: null } },
   { kind: 'run', add: addPlayedRun, sample: { id: 'first-election', variant: null } },

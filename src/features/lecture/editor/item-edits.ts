@@ -5,8 +5,9 @@ import { appStore } from '#page/store/store.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import {
   type ClassWhatIf,
-  MAX_PLAYLIST_LENGTH,
+  MAX_LECTURE_ITEMS,
   type PlaylistItem,
+  type Slide,
   type StopSelection,
   withSelection,
 } from '#scenario/library/playlist.ts';
@@ -45,24 +46,32 @@ export function writeLectureTitle(typed: string): void {
   );
 }
 
-export function writeSlide(key: string, member: 'title' | 'text' | 'markdown', typed: string): void {
-  writeText(typed, MAX_SLIDE_LENGTH[member === 'title' ? 'title' : 'text'], (text) => {
-    const edit = (entry: LectureEntry): LectureEntry => {
-      const { item } = entry;
-      return item.slide === undefined
-        ? entry
-        : { ...entry, item: { ...item, slide: { ...item.slide, [member]: text } } };
-    };
-    editEntry(key, edit, member);
+function withSlide(entry: LectureEntry, edit: (slide: Slide) => Slide): LectureEntry {
+  const { item } = entry;
+  return item.slide === undefined ? entry : { ...entry, item: { ...item, slide: edit(item.slide) } };
+}
+
+export function writeSlide(key: string, member: 'title' | 'text' | 'markdown' | 'notes', typed: string): void {
+  writeText(typed, MAX_SLIDE_LENGTH[member === 'markdown' ? 'text' : member], (text) => {
+    const write = (slide: Slide): Slide =>
+      member === 'notes' && text === '' ? omit(slide, 'notes') : { ...slide, [member]: text };
+    editEntry(key, (entry) => withSlide(entry, write), member);
   });
 }
 
-/** Adds an item, by default at the end, and opens it. Resolves to whether it is open. */
-export async function addItem(item: PlaylistItem, index = Infinity): Promise<boolean> {
+/** Returns the index at which the editor adds: after the open item. */
+export function getInsertionIndex(): number {
+  const { entries = [] } = getEditedLecture() ?? {};
+  const openIndex = entries.findIndex(({ key }) => key === appStore.getState().sceneEditor?.itemKey);
+  return openIndex < 0 ? entries.length : openIndex + 1;
+}
+
+/** Adds an item, by default after the open one, and opens it. Resolves to whether it is open. */
+export async function addItem(item: PlaylistItem, index = getInsertionIndex()): Promise<boolean> {
   const lecture = getEditedLecture();
   if (lecture === undefined) return false;
-  if (lecture.entries.length >= MAX_PLAYLIST_LENGTH) {
-    appStore.getState().setNotice({ kind: 'problem', text: getTexts().lectures.full(MAX_PLAYLIST_LENGTH) });
+  if (lecture.entries.length >= MAX_LECTURE_ITEMS) {
+    appStore.getState().setNotice({ kind: 'problem', text: getTexts().lectures.full(MAX_LECTURE_ITEMS) });
     return false;
   }
 
@@ -96,7 +105,7 @@ export function moveEntry(key: string, to: number): void {
   });
 }
 
-function offerUndo(text: string): void {
+export function offerUndo(text: string): void {
   const { undoStack, setNotice, undo } = appStore.getState();
   const holds = (): boolean => appStore.getState().undoStack === undoStack;
   setNotice({ kind: 'info', text, action: { label: getTexts().author.undo, run: undo }, holds });

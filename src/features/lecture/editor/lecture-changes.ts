@@ -96,8 +96,8 @@ export function keepEntry(entry: LectureEntry): void {
   const { key, item, waiting } = entry;
   const { slide, own, whatIfs = [] } = item;
   const [whatIf] = [...whatIfs, ...waiting];
-  const hasSlideText = slide !== undefined && slide.title + slide.text + (slide.markdown ?? '') !== '';
-  if (hasSlideText || whatIf !== undefined)
+  const hasSlideContent = Object.values(slide ?? {}).some((member) => member !== '');
+  if (hasSlideContent || whatIf !== undefined)
     keepLecture({ id: key, title: slide?.title ?? whatIf?.title ?? '', entries: [entry] });
   if (own !== undefined) keepScene(key, own.scenario);
 }

@@ -3,12 +3,15 @@ import { omit } from '#base/omit.ts';
 import { ok } from '#base/result.ts';
 import { estimateMinutes, listScenarioStops } from '#page/scene/own-scene.ts';
 import { getActiveLecture } from '#page/scene/playlist.ts';
+import { getSharingTexts } from '#page/sharing/texts/index.ts';
 import { isWorkFile } from '#page/sharing/work-file.ts';
+import { loadPictures, storePictures } from '#page/store/picture-store.ts';
 import { appStore } from '#page/store/store.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { getLectureId } from '#scenario/library/item-ids.ts';
-import { type Lecture, MAX_PLAYLIST_LENGTH, type PlaylistItem, type SceneItem } from '#scenario/library/playlist.ts';
+import { listPictures } from '#scenario/library/pictures.ts';
+import { type Lecture, MAX_LECTURE_ITEMS, type PlaylistItem, type SceneItem } from '#scenario/library/playlist.ts';
 import { parsePlaylistFile } from '#scenario/library/playlist-file.ts';
 import { MAX_ITEM_MINUTES, MAX_TITLE_LENGTH } from '#scenario/library/playlist-schema.ts';
 import type { Scenario } from '#scenario/types.ts';
@@ -41,7 +44,7 @@ import { requestTextFocus } from './scene-edits.ts';
  * Saves a new lecture. One that comes from another browser keeps its ID, so that its students keep their ticks. Its
  * backup adds what a link or a file lacks.
  */
-function createLecture(lecture: Lecture, backup?: SavedLecture): SavedLecture {
+export function createLecture(lecture: Lecture, backup?: SavedLecture): SavedLecture {
   // An empty lecture of the user's own stays, since another tab may have it open.
   for (const saved of getSavedLectures())
     if (saved.borrowedFrom !== undefined && isBlank(saved)) removeLecture(saved.id);
@@ -58,7 +61,14 @@ export async function startLecture(title = ''): Promise<void> {
 
 /** A copy of a ready-made lecture, or of one of the user's own, is a new lecture. Any other stays the one that it is. */
 export async function editCopy(lecture: Lecture): Promise<void> {
-  const { language } = appStore.getState();
+  const { language, setNotice } = appStore.getState();
+  const pictures = listPictures(lecture.list);
+  // Those of a received lecture may be only in memory.
+  if (pictures.length > 0 && !(await storePictures(await loadPictures(pictures)))) {
+    setNotice({ kind: 'problem', text: getSharingTexts(language).slidePictures.notStored });
+    return;
+  }
+
   const name = getLectureName(lecture, language);
   const same = findSameLecture(lecture);
   const isNew = findReadyMade(lecture) !== undefined || (same !== undefined && same.borrowedFrom === undefined);
@@ -122,8 +132,8 @@ export function addToLecture(item: PlaylistItem, opens = false): void {
     const { language, setNotice } = appStore.getState();
     const { lectures } = getLectureTexts(language);
     const lecture = findSavedLecture(lectureId) ?? createLecture({ list: [] });
-    if (lecture.entries.length >= MAX_PLAYLIST_LENGTH)
-      return setNotice({ kind: 'problem', text: lectures.full(MAX_PLAYLIST_LENGTH) });
+    if (lecture.entries.length >= MAX_LECTURE_ITEMS)
+      return setNotice({ kind: 'problem', text: lectures.full(MAX_LECTURE_ITEMS) });
 
     const entry = createEntry(item);
     updateLecture(lecture.id, (stored) => ({ ...stored, entries: [...stored.entries, entry] }));

@@ -7,12 +7,12 @@ import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { useLibrarySearch } from '#page/search/use-search.ts';
 import { useFeatureTexts, useSceneTextLocalizer } from '#page/store/texts.ts';
 import { closeDialog } from '#page/store/view/open-dialog.ts';
-import { MAX_PLAYLIST_LENGTH, NAMED_PLAYLISTS, type Playlist, type PlaylistItem } from '#scenario/library/playlist.ts';
+import { MAX_LECTURE_ITEMS, NAMED_PLAYLISTS, type Playlist, type PlaylistItem } from '#scenario/library/playlist.ts';
 import { ItemPicture } from '../item-picture.tsx';
 import { useLectureSummary } from '../lecture-names.ts';
 import { lectureStore, toLecture } from '../saved-lectures.ts';
 import { getLectureTexts } from '../texts/index.ts';
-import { addItem } from './item-edits.ts';
+import { addItem, getInsertionIndex } from './item-edits.ts';
 import { getEditedLecture } from './lecture-changes.ts';
 
 const findScene = ({ id }: { readonly id: string }) => LIBRARY.find((scene) => scene.id === id) ?? [];
@@ -26,6 +26,8 @@ export default function LibraryDialog() {
   const lecture = useSyncExternalStore(lectureStore.subscribe, getEditedLecture);
   const list = lecture === undefined ? [] : toLecture(lecture).list;
   const summary = useLectureSummary(list);
+  // Each scene follows the one added before it, even if that is still loading and not yet the open item.
+  const [laterCount] = useState(() => list.length - getInsertionIndex());
   const [query, setQuery] = useState('');
   const results = useLibrarySearch(query, 'scene');
   const scenes = query.trim() === '' ? ALL_SCENES : (results?.entries.flatMap(findScene) ?? []);
@@ -42,12 +44,12 @@ export default function LibraryDialog() {
       />
       <ul className="library-choices">
         {scenes.map((scene) => (
-          <SceneChoice key={scene.id} scene={scene} list={list} />
+          <SceneChoice key={scene.id} scene={scene} list={list} index={list.length - laterCount} />
         ))}
         {scenes.length === 0 && <li>{results === null ? palette.searching : author.noScene}</li>}
       </ul>
       <footer>
-        <p role="status">{list.length >= MAX_PLAYLIST_LENGTH ? lectures.full(MAX_PLAYLIST_LENGTH) : summary}</p>
+        <p role="status">{list.length >= MAX_LECTURE_ITEMS ? lectures.full(MAX_LECTURE_ITEMS) : summary}</p>
         <Button variant="primary" onClick={closeDialog}>
           {author.done}
         </Button>
@@ -56,19 +58,25 @@ export default function LibraryDialog() {
   );
 }
 
-/** Ignores the second click of a double click. */
-function addOnce({ detail }: MouseEvent, item: PlaylistItem): void {
-  if (detail < 2) void addItem(item);
+interface ChoiceProps {
+  readonly scene: ListedScene;
+  readonly list: Playlist;
+  /** Where in the list the scene would go. */
+  readonly index: number;
 }
 
-function SceneChoice({ scene, list }: { readonly scene: ListedScene; readonly list: Playlist }) {
+function SceneChoice({ scene, list, index }: ChoiceProps) {
   const { author, common } = useFeatureTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const getTitle = useSceneTitle();
   const { id, goal, minutes, lectureMinutes = minutes, variants } = scene;
   const main = { id, variant: null };
-  const isFull = list.length >= MAX_PLAYLIST_LENGTH;
+  const isFull = list.length >= MAX_LECTURE_ITEMS;
   const isAdded = list.some((item) => item.id === id);
+  // This ignores the second click of a double click.
+  const addOnce = ({ detail }: MouseEvent, item: PlaylistItem): void => {
+    if (detail < 2) void addItem(item, index);
+  };
 
   return (
     <li data-added={isAdded}>

@@ -1,5 +1,6 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { omit } from '#base/omit.ts';
+import { prepareSlide } from '#page/scene/playlist.ts';
 import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { seekToStop } from '#page/scene/presenting.ts';
 import { loadScriptStops } from '#page/scene/script-stops.ts';
@@ -54,6 +55,7 @@ async function createEntryPlace(lectureId: string, entry: LectureEntry | undefin
   }
 
   await loadScriptStops(loaded.value);
+  if (slide !== undefined) await prepareSlide(slide);
   const source: ScenarioOrigin = slide === undefined ? { kind: 'custom', isDraft: true } : { kind: 'slide', slide };
   return createPlace({ scenario: loaded.value, source, fields }, language);
 }

@@ -15,6 +15,7 @@ import type { LectureEntry } from '../saved-lectures.ts';
 import { getLectureTexts } from '../texts/index.ts';
 import { getOpenWhatIf } from '../what-ifs/open-what-if.ts';
 import { writeWhatIf } from './item-edits.ts';
+import { PictureFields } from './picture-fields.tsx';
 import { SlideFields } from './slide-fields.tsx';
 import { LineField, StopAnswers, StopNotes, StopWords } from './stop-fields.tsx';
 import { GrowingField } from './text-field.tsx';
@@ -28,7 +29,11 @@ export function Preview({ entry }: { readonly entry: LectureEntry | undefined })
   const whatIfId = useAppState((state) => getOpenWhatIf(state)?.id);
   const whatIf = [...(entry?.waiting ?? []), ...(entry?.item.whatIfs ?? [])].find(({ id }) => id === whatIfId);
 
-  if (hasNoRun) return entry?.item.slide !== undefined && <SlideFields itemKey={entry.key} slide={entry.item.slide} />;
+  if (hasNoRun) {
+    if (entry?.item.slide === undefined) return null;
+    const Fields = entry.item.slide.picture === undefined ? SlideFields : PictureFields;
+    return <Fields itemKey={entry.key} slide={entry.item.slide} />;
+  }
 
   const isStored = stop !== null && index >= 0;
   const isLine = stop !== null && index < 0;

@@ -5,6 +5,7 @@ import { useFeatureTexts } from '#page/store/texts.ts';
 import type { Slide } from '#scenario/library/playlist.ts';
 import { getLectureTexts } from '../texts/index.ts';
 import { writeSlide } from './item-edits.ts';
+import { SlideNotesField } from './slide-notes-field.tsx';
 import { useRequestedFocus } from './text-field.tsx';
 
 /** The room that a presentation gives a slide on a 4:3 projector, before scaling. A wider screen has more. */
@@ -63,6 +64,7 @@ export function SlideFields({ itemKey, slide }: { readonly itemKey: string; read
           onPaste={paste}
         />
         <small>{texts.about[member]}</small>
+        <SlideNotesField itemKey={itemKey} slide={slide} />
         <p role="status">{!fits && texts.tooLong}</p>
       </div>
       <div ref={box} className="editor-slide-preview" inert>

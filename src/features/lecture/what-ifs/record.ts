@@ -13,6 +13,7 @@ import { discloseScenario } from '#page/sharing/disclosure.ts';
 import { applyActionsAtCursor, withCurrentBranch } from '#page/store/branches/branching.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { getCurrentBranch, getCurrentRun, listLineage } from '#page/store/current-run.ts';
+import { loadPictures, storePictures } from '#page/store/picture-store.ts';
 import { getStopFinder } from '#page/store/scene/scene-stops.ts';
 import { toSceneStopIndex } from '#page/store/scene/stop-selection.ts';
 import { currentTimeline, isPresentationMode } from '#page/store/selectors.ts';
@@ -21,6 +22,7 @@ import { getCurrentNamer } from '#page/store/texts.ts';
 import type { AppState, Branch } from '#page/store/types.ts';
 import { canonicalScenario } from '#scenario/format.ts';
 import { getLectureId } from '#scenario/library/item-ids.ts';
+import { listPictures } from '#scenario/library/pictures.ts';
 import type { ClassWhatIf } from '#scenario/library/playlist.ts';
 import { MAX_OUTCOME_LENGTH, MAX_TITLE_LENGTH } from '#scenario/library/playlist-schema.ts';
 import { pageState } from '#scheduler/page-lifetime.ts';
@@ -102,6 +104,9 @@ async function record(state: AppState): Promise<void> {
     startStep: Math.min(findStartStep(state, original), end.cursor.step),
     endStep: end.cursor.step,
   };
+
+  // A received lecture is about to be stored, and its pictures may be only in memory.
+  if (findStoredVersion(position) === undefined) await storePictures(await loadPictures(listPictures(position.list)));
 
   recorder().latest = { spec, endStep: whatIf.endStep };
   store(whatIf, position, state);

@@ -41,6 +41,7 @@ export default function PresentationView() {
   const isSecond = useAppState(isProjectorWindow);
   const isFrozen = useAppState((state) => state.overlay.frozen);
   const hasHand = useAppState((state) => state.overlay.hand !== 'none');
+  const hasPicture = useAppState((state) => getOpenSlide(state)?.picture !== undefined);
   const isPointerResting = usePointerRest(!isSecond);
   useEffect(() => (isSecond ? syncPresentationWindows() : undefined), [isSecond]);
 
@@ -50,6 +51,7 @@ export default function PresentationView() {
       inert={isFrozen}
       data-pointer-active={!isSecond && !isPointerResting}
       data-hand={hasHand}
+      data-picture={hasPicture}
     >
       <h1 className="visually-hidden">{useScenarioTitle()}</h1>
       <SidePanes />

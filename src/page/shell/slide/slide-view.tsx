@@ -5,6 +5,7 @@ import type { Slide } from '#scenario/library/playlist.ts';
 import { useElementSize } from '../../hooks/use-size.ts';
 import { useAppState } from '../../store/hooks.ts';
 import { loadWithRetry } from '../../store/resource-loading.ts';
+import { PictureSlide } from './picture-slide.tsx';
 import { type SlideNode, splitSlideText } from './slide-blocks.ts';
 
 export const slideMarkdown = lazyModule(() => import('./slide-markdown.ts'));
@@ -20,8 +21,14 @@ interface SlideViewProps {
   readonly onFit?: (fits: boolean) => void;
 }
 
-/** Fills its parent with a slide, at the largest size that fits. What does not fit at the smallest size scrolls. */
-export function SlideView({ slide, aside, onFit }: SlideViewProps) {
+/** Fills its parent with a slide. */
+export function SlideView(props: SlideViewProps) {
+  const { picture } = props.slide;
+  return picture === undefined ? <TextSlide {...props} /> : <PictureSlide {...props} picture={picture} />;
+}
+
+/** Sets the text at the largest size that fits. What does not fit at the smallest size scrolls. */
+function TextSlide({ slide, aside, onFit }: SlideViewProps) {
   const [frame, frameSize] = useElementSize<HTMLDivElement>();
   const [head, headSize] = useElementSize<HTMLDivElement>();
   const page = useRef<HTMLElement>(null);

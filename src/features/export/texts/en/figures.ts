@@ -54,12 +54,13 @@ export const figures = {
     about: (whatIfs: number) =>
       `The link holds it as it is now${whatIfs === 0 ? '' : `, with ${whatIfs} ${whatIfs === 1 ? 'what-if' : 'what-ifs'} from class`}. Send a new link after you change it.`,
     tooLong: 'This link is long, and some email programs cut long links. A file is safer.',
+    noPictures: 'A link or embed code cannot hold the pictures of your slides. The link has only their titles.',
     opensPresentation: 'Open as a presentation',
     print: 'Print: handout, answer key',
     files: 'Embed or file: lecture, web page, GIFT, CSV',
     saveLecture: 'Save the lecture as a file',
     aboutFile:
-      'The lecture’s file holds the same as the link. For your own complete copy, save a backup under “Teach”.',
+      'The lecture’s file holds the same as the link, and the pictures. For your own complete copy, save a backup under “Teach”.',
     untitled: 'A Raft exercise',
     link: 'Link for your students',
     noSecret:

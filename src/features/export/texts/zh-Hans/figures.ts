@@ -50,11 +50,12 @@ export const figures: typeof english = {
     about: (whatIfs) =>
       `链接包含它现在的内容${whatIfs === 0 ? '' : `，以及课堂上的 ${whatIfs} 个假设`}。修改之后请发送新的链接。`,
     tooLong: '这个链接比较长，有些邮件程序会截断长链接。用文件更稳妥。',
+    noPictures: '链接和嵌入代码无法容纳幻灯片的图片。链接中只有它们的标题。',
     opensPresentation: '以演示方式打开',
     print: '打印：讲义、答案',
     files: '嵌入或文件：讲座、网页、GIFT、CSV',
     saveLecture: '把讲座存为文件',
-    aboutFile: '讲座文件的内容与链接相同。如需自己的完整副本，请在“教学”中保存备份。',
+    aboutFile: '讲座文件的内容与链接相同，另外还有图片。如需自己的完整副本，请在“教学”中保存备份。',
     untitled: 'Raft 练习',
     link: '给学生的链接',
     noSecret: '嵌入代码和网页不含您的备注和注释。答案是在浏览器中算出的，所以并不保密。',

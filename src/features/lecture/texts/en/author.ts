@@ -82,11 +82,13 @@ export const author = {
   add: {
     label: 'Add',
     first: 'What comes first?',
+    files: 'Pictures',
     library: 'Scenes from the library',
     script: 'A script of your own',
     run: 'A scene that you play by hand',
     slide: 'A slide',
     about: {
+      files: 'You can also drop or paste them.',
       library: 'Each has its stops and questions.',
       script: 'Type steps such as “S1 crashes”.',
       run: 'Crash servers and send commands.',

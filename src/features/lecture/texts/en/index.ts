@@ -1,5 +1,6 @@
 import { author } from './author.ts';
+import { importing } from './importing.ts';
 import { lectures } from './lectures.ts';
 import { speaker } from './speaker.ts';
 
-export const messages = { author, lectures, speaker };
+export const messages = { author, importing, lectures, speaker };

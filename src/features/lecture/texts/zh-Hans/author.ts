@@ -83,11 +83,13 @@ export const author: typeof english = {
   add: {
     label: '添加',
     first: '先讲什么？',
+    files: '图片',
     library: '场景库中的场景',
     script: '自己写的脚本',
     run: '自己动手操作的场景',
     slide: '一张幻灯片',
     about: {
+      files: '也可以拖入或粘贴。',
       library: '每个场景都带有讲解和问题。',
       script: '输入步骤，例如“S1 crashes”。',
       run: '让服务器崩溃，或发送命令。',

@@ -1,9 +1,10 @@
 import type { Translated } from '#texts/template.ts';
 import type { messages as english } from '../en/index.ts';
 import { author } from './author.ts';
+import { importing } from './importing.ts';
 import { lectures } from './lectures.ts';
 import { speaker } from './speaker.ts';
 
-const own = { author, lectures, speaker };
+const own = { author, importing, lectures, speaker };
 
 export const messages = own satisfies Translated<typeof english, typeof own>;
