@@ -21,6 +21,7 @@ import { notFoundPagePlugin, notLoadedNoticePlugin } from './scripts/vite/html-t
 import { scenarioSchemaPlugin } from './scripts/vite/json-schema.ts';
 import { licensesPlugin } from './scripts/vite/licenses.ts';
 import { offlinePlugin } from './scripts/vite/offline.ts';
+import { pdfReaderPlugin } from './scripts/vite/pdf-reader.ts';
 import { contentSecurityPolicy } from './scripts/vite/policy.ts';
 import { preloadPlugin } from './scripts/vite/preload.ts';
 import { singleFilePlugin } from './scripts/vite/single-file.ts';
@@ -170,6 +171,7 @@ export default defineConfig(({ mode }) => ({
           preloadPlugin({ hasCovers: mode !== 'quick' }),
           notFoundPagePlugin(),
           scenarioSchemaPlugin(),
+          pdfReaderPlugin(),
           offlinePlugin(),
           mode !== 'quick' && [
             firstFramePlugin(() => [react(), scenes()]),

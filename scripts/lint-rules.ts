@@ -36,6 +36,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   stemmer: ['page/search'],
   uqr: ['page'],
   'idb-keyval': ['page/store'],
+  'pdfjs-dist': ['features/lecture'],
   gifenc: ['features/export'],
   marked: ['features/article', 'page/shell'],
   'marked-cjk-friendly': ['page/shell'],

@@ -3,9 +3,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** Files that a cached page never requests: they are for other programs or a first visit, or are another build. */
+/** Files that are for other programs, a first visit or importing a PDF, or that are another build. */
 const NOT_PRECACHED =
-  /^(\.vite\/|covers\/|service-worker\.js$|(raftlight|404)\.html$|preview\.png$|licenses\.txt$|oembed\.json$|scenario\.schema\.json$)|\.map$/;
+  /^(\.vite\/|covers\/|pdf\/|service-worker\.js$|(raftlight|404)\.html$|preview\.png$|licenses\.txt$|oembed\.json$|scenario\.schema\.json$)|\.map$/;
 
 /** Makes the page installable, and writes the service worker that caches all of it for offline use. */
 export function offlinePlugin(): Plugin {

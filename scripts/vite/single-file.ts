@@ -60,6 +60,7 @@ function assemble({ html, script, styles, licenses }: Parts): string {
   const head = [
     `<meta http-equiv="${name}" content="${content}">`,
     `<link rel="icon" type="image/svg+xml" href="data:image/svg+xml;base64,${icon}">`,
+    '<meta name="raftlight-single-file">',
     `<script>${BROWSER_CHECK}</script>`,
     `<style>${styles}</style>`,
   ];

@@ -41,8 +41,8 @@ import { getPicturesTexts, type PicturesTexts } from './texts/index.ts';
 type SimulatedScene = Omit<PrintedScene, 'title'>;
 
 interface PlannedScene extends PrintedScene {
-  /** The scene's time slot in minutes from the start, such as `4–9`. */
-  readonly minutes: string;
+  /** The scene's time slot in minutes from the start, such as `4–9`. Null for an overlay that takes no time. */
+  readonly minutes: string | null;
   readonly embedHash: string;
 }
 
@@ -177,7 +177,7 @@ function Exports(props: FileProps) {
     return {
       slide: item.slide,
       title: getTitle(item),
-      minutes: `${from}–${to}`,
+      minutes: from === to ? null : `${from}–${to}`,
       embedHash,
       stops: [],
       story: [],
@@ -224,7 +224,9 @@ function Exports(props: FileProps) {
             </Button>
           ))}
         </div>
-        {scenes.length > 1 && <SchedulePlan scenes={scenes} isCounted={isReady} />}
+        {scenes.length > 1 && (
+          <SchedulePlan scenes={scenes.filter(({ minutes }) => minutes !== null)} isCounted={isReady} />
+        )}
       </ShareOption>
       <ShareOption title={course.files}>
         <SandboxWarning />
@@ -411,7 +413,7 @@ function buildCoursePageHtml(
     ...(link === null ? [] : [`<p><a href="${link}">${link}</a></p>`]),
     `<h2>${escapeHtml(plan)}</h2>\n<table>`,
     row('th', columns.slice(0, 2)),
-    ...scenes.map(({ minutes, title }) => row('td', [minutes, title])),
+    ...scenes.map(({ minutes, title }) => row('td', [minutes ?? '', title])),
     `</table>\n${buildEmbedHtml(scenes, texts)}\n`,
   ].join('\n');
 }

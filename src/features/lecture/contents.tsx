@@ -1,5 +1,6 @@
 import './lectures.css';
 import { type CSSProperties, useSyncExternalStore } from 'react';
+import { at } from '#base/assert.ts';
 import { CardMenu } from '#features/learn/card-menu.tsx';
 import { returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { Button } from '#page/controls/button.tsx';
@@ -17,6 +18,7 @@ import { openDialog } from '#page/store/view/open-dialog.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { showContents } from '#page/store/view/view-actions.ts';
 import { Icon } from '#picture/svg/icons.tsx';
+import { groupItems } from '#scenario/library/overlays.ts';
 import type { ClassWhatIf, Lecture, PlaylistItem } from '#scenario/library/playlist.ts';
 import { ItemPicture } from './item-picture.tsx';
 import { listProgressKeys } from './item-progress.ts';
@@ -33,6 +35,8 @@ interface Row {
   readonly index: number;
   readonly progress: ItemProgress | undefined;
 }
+
+const isUnread = ({ progress }: Row): boolean => progress?.isDone !== true;
 
 /** Opens an item where the student has left it, or else at one of its what-ifs. On a small screen, the contents close. */
 async function read({ item, index, progress }: Row, whatIf?: ClassWhatIf): Promise<void> {
@@ -74,11 +78,12 @@ export default function Contents({ hasContinue = false }: { readonly hasContinue
   const rows = lecture.list.map((item, index): Row => ({ item, index, progress: all[keys[index] ?? ''] }));
   const doneCount = rows.filter(({ progress }) => progress?.isDone).length;
   const hasBegun = rows.some(({ progress }) => progress !== undefined && (progress.isDone || progress.stop > 0));
-  const unread = rows.filter(({ progress }) => progress?.isDone !== true);
+  const unread = rows.filter(isUnread);
   // A student who has skipped ahead goes on from there.
   const next = unread.find(({ index }) => hasContinue && index >= (openIndex ?? 0)) ?? unread[0] ?? rows[0];
   const slides = lecture.list.filter(({ slide }) => slide !== undefined).length;
   const whatIfs = lecture.list.flatMap((item) => item.whatIfs ?? []).length;
+  const current = (hasContinue ? next?.index : openIndex) ?? -1;
   const offersContinue = hasContinue || (hasBegun && doneCount < rows.length && next?.index !== openIndex);
 
   return (
@@ -110,8 +115,8 @@ export default function Contents({ hasContinue = false }: { readonly hasContinue
       )}
       <LecturerLine lecture={lecture} />
       <ol>
-        {rows.map((row) => (
-          <ContentsRow key={row.index} row={row} isCurrent={row.index === (hasContinue ? next?.index : openIndex)} />
+        {groupItems(lecture.list).map(({ start, end }) => (
+          <ContentsRow key={start} pages={rows.slice(start, end)} isCurrent={current >= start && current < end} />
         ))}
       </ol>
       {offersContinue && next !== undefined && (
@@ -147,10 +152,13 @@ function showRow(row: HTMLElement | null): void {
   if (row !== null) scrollIntoSight(row);
 }
 
-function ContentsRow({ row, isCurrent }: { readonly row: Row; readonly isCurrent: boolean }) {
+/** An item, or the pages of one slide. Those open at the first that is unread. */
+function ContentsRow({ pages, isCurrent }: { readonly pages: readonly Row[]; readonly isCurrent: boolean }) {
   const { lectures, speaker } = useFeatureTexts(getLectureTexts);
   const getTitle = useSceneTitle();
-  const { item, index, progress } = row;
+  const first = at(pages, 0);
+  const row = pages.find(isUnread) ?? first;
+  const { item, progress } = row;
 
   return (
     <li>
@@ -165,21 +173,27 @@ function ContentsRow({ row, isCurrent }: { readonly row: Row; readonly isCurrent
             ✓
           </span>
         ) : (
-          <span>{index + 1}</span>
+          <span>{first.index + 1}</span>
         )}
-        <ItemPicture item={item} />
+        <ItemPicture item={at(pages, pages.length - 1).item} />
         <span>
-          {getTitle(item)}{' '}
+          {getTitle(item)} {pages.length > 1 && <small>{lectures.pages(pages.length)}</small>}
           {progress?.isDone === false && progress.stop > 0 && (
             <small>{speaker.stopPosition(progress.stop, progress.count)}</small>
           )}
         </span>
       </Button>
-      {item.whatIfs?.map((whatIf) => (
-        <Button key={whatIf.id} className="contents-what-if" onClick={() => void read(row, whatIf)}>
-          <Icon name="branch" size={16} /> {whatIf.title || lectures.untitledWhatIf}
-        </Button>
-      ))}
+      {pages.flatMap((page) =>
+        page.item.whatIfs?.map((whatIf) => (
+          <Button
+            key={`${page.index} ${whatIf.id}`}
+            className="contents-what-if"
+            onClick={() => void read(page, whatIf)}
+          >
+            <Icon name="branch" size={16} /> {whatIf.title || lectures.untitledWhatIf}
+          </Button>
+        )),
+      )}
     </li>
   );
 }

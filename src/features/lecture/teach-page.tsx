@@ -1,5 +1,6 @@
 import './lectures.css';
 import { useEffect, useSyncExternalStore } from 'react';
+import { at } from '#base/assert.ts';
 import { hash64 } from '#base/hash.ts';
 import { CardMenu } from '#features/learn/card-menu.tsx';
 import { getLearnLabels } from '#features/learn/texts/labels.ts';
@@ -21,8 +22,10 @@ import { openDialog } from '#page/store/view/open-dialog.ts';
 import { LIBRARY_PART } from '#page/store/view/route.ts';
 import { showContents } from '#page/store/view/view-actions.ts';
 import { COURSE_PARTS } from '#scenario/library/course.ts';
+import { groupItems } from '#scenario/library/overlays.ts';
 import { isSelfStudyPlaylist, type Lecture, NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
 import { saveBackup, useNeedsBackup } from './backups.ts';
+import { chooseSlideFiles } from './import/choose-files.ts';
 import { ItemPicture } from './item-picture.tsx';
 import { findReadyMade, getLectureName, READY_MADE, useLectureSummary } from './lecture-names.ts';
 import { NewLectureButton } from './new-lecture-button.tsx';
@@ -71,6 +74,9 @@ export default function TeachPage() {
             className="quiet"
             onProblem={(text) => appStore.getState().setNotice({ kind: 'problem', text })}
           />
+          <Button variant="secondary" onClick={chooseSlideFiles}>
+            {texts.importPdf}
+          </Button>
           <NewLectureButton />
         </div>
       </RoutePageHeader>
@@ -198,7 +204,10 @@ function LectureCard({ lecture, saved }: { readonly lecture: Lecture; readonly s
   const isOtherVersion = saved === undefined && findStoredVersion(lecture) !== undefined;
   const describeReceived = isOtherVersion ? lectures.version.open : lectures.received;
   const hasLostMoment = lecture.list.some((item) => item.own?.scenario.beats?.some(({ momentLost }) => momentLost));
-  const pictures = lecture.list.slice(0, MAX_CARD_PICTURES).map((item, index) => ({ item, index }));
+  const hasLostPage = lecture.list.some(({ slide }) => slide?.pdf?.pageLost);
+  const pictures = groupItems(lecture.list)
+    .slice(0, MAX_CARD_PICTURES)
+    .map(({ end }) => ({ item: at(lecture.list, end - 1), index: end - 1 }));
 
   return (
     <li className="pane teach-lecture" aria-label={name}>
@@ -208,6 +217,7 @@ function LectureCard({ lecture, saved }: { readonly lecture: Lecture; readonly s
           <p>
             {own === undefined ? describeReceived(summary) : summary} <WaitingButton saved={saved} />
             {hasLostMoment && <mark>{lectures.hasLostMoment}</mark>}
+            {hasLostPage && <mark>{lectures.hasLostPage}</mark>}
             {saved?.unreadable !== undefined && <mark>{lectures.unreadable(saved.unreadable.length)}</mark>}
             {saved !== undefined && <VersionMark saved={saved} />}
           </p>

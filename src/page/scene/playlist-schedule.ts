@@ -1,5 +1,6 @@
 import { LIBRARY } from 'virtual:library';
 import { useEffect, useReducer } from 'react';
+import { isOverlay } from '#scenario/library/overlays.ts';
 import {
   formatPlaylist,
   isSelfStudyPlaylist,
@@ -33,8 +34,8 @@ export function buildPlaylistSchedule(list: Playlist): readonly ScheduledItem[] 
     list.every(({ own, slide }) => (own ?? slide) === undefined) && isSelfStudyPlaylist(formatPlaylist(list));
   const isLecture = list.length > 1 && !isSelfStudy;
   let from = 0;
-  return list.map((item) => {
-    const estimate = estimateItem(item, isLecture);
+  return list.map((item, index) => {
+    const estimate = isOverlay(list, index) ? 0 : estimateItem(item, isLecture);
     const planned = { item, from, to: from + (item.minutes ?? estimate), estimate };
     from = planned.to;
     return planned;

@@ -126,8 +126,9 @@ function discloseOrigin(source: ScenarioOrigin, purpose: LinkPurpose): ScenarioO
   return source.kind === 'slide' ? { ...source, slide: discloseSlide(source.slide, purpose) } : source;
 }
 
+/** The name of a PDF's file is as private as a note. */
 function discloseSlide(slide: Slide, purpose: LinkPurpose): Slide {
-  return permits(purpose, 'speakerNotes') ? slide : omit(slide, 'notes');
+  return permits(purpose, 'speakerNotes') ? slide : omit(slide, 'notes', 'pdf');
 }
 
 /**

@@ -26,7 +26,7 @@ export function OpenFileButton(props: { readonly className: string; readonly onP
         type="file"
         hidden
         aria-label={dialogs.share.open}
-        accept=".json,.raft,application/json"
+        accept=".json,.raft,.pdf,application/json"
         onChange={({ target }) => {
           void open(target.files?.[0]);
           // Reset the input, or choosing the same file again (for example after fixing it) would fire no change event.

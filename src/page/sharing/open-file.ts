@@ -44,6 +44,11 @@ async function findSizeProblem(file: File): Promise<string | null> {
   return file.size > MAX_PICTURE_FILE_MB * BYTES_PER_MB ? slidePictures.fileTooLarge(MAX_PICTURE_FILE_MB) : null;
 }
 
+/** Whether a file is slides for Marp, Slidev or reveal.js, which separate them with a line of three hyphens. */
+function isMarkdownDeck(text: string, name: string): boolean {
+  return /\.(md|markdown|qmd)$/i.test(name) && /^---\s*$/m.test(text) && !text.includes('"raftlight"');
+}
+
 async function openLectureFile(text: string, navigation: Navigation): Promise<OpenLinkResult> {
   const read = await runJob(parsePlaylistFileWithPictures(text));
   if (!read.ok) return { kind: 'problem', message: read.error };
@@ -79,6 +84,8 @@ export async function openScenarioFile(file: File): Promise<OpenLinkResult> {
   }
 
   if (isPlaylistFile(text)) return openLectureFile(text, navigation);
+
+  if (isMarkdownDeck(text, file.name)) return { kind: 'problem', message: getSharingTexts(language).markdownDeck };
 
   // An image or an archive has enough words in it to pass for a script.
   const isBinary = text.includes('\0');

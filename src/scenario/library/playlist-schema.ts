@@ -36,10 +36,12 @@ export const lectureNameSchema = objectSchema({
   itemIds: v.exactOptional(v.record(v.string(), textSchema(MAX_ITEM_ID_LENGTH))),
 });
 
+const markSchema = v.exactOptional(customSchema<true>((input) => input === true, 'true', { const: true }));
+
 const whatIfSchema = objectSchema({
   id: idSchema,
   stop: integerSchema(0, MAX_STOP_NUMBER),
-  stopLost: v.exactOptional(customSchema<true>((input) => input === true, 'true', { const: true })),
+  stopLost: markSchema,
   title: textSchema(MAX_TITLE_LENGTH),
   outcome: textSchema(MAX_OUTCOME_LENGTH),
   scenario: plainObjectSchema,
@@ -86,6 +88,13 @@ const slideItemSchema = objectSchema({
     markdown: v.exactOptional(textSchema(MAX_SLIDE_LENGTH.text)),
     picture: v.exactOptional(patternSchema(/^[0-9a-f]{16}$/, 'the hash of one of the file’s "pictures"')),
     notes: v.exactOptional(textSchema(MAX_SLIDE_LENGTH.notes)),
+    pdf: v.exactOptional(
+      objectSchema({
+        file: textSchema(MAX_TITLE_LENGTH),
+        title: textSchema(MAX_SLIDE_LENGTH.title),
+        pageLost: markSchema,
+      }),
+    ),
   }),
   minutes: v.exactOptional(minutesSchema),
   whatIfs: whatIfsSchema,

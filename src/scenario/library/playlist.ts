@@ -62,6 +62,16 @@ export interface Slide {
   readonly picture?: string;
   /** The speaker notes. Never empty. */
   readonly notes?: string;
+  readonly pdf?: PdfOrigin;
+}
+
+/** Where a slide's picture came from, for replacing it with a page of a revised PDF. */
+interface PdfOrigin {
+  readonly file: string;
+  /** The page's own title. A slide with another has been renamed. */
+  readonly title: string;
+  /** Set if a revised PDF no longer has the page. */
+  readonly pageLost?: true;
 }
 
 interface SlideItem extends Partial<Record<keyof SceneRef | 'selection', never>>, ItemOptions {

@@ -187,7 +187,7 @@ interface ListLink extends Pick<SceneLink, 'position' | 'fingerprint' | 'view'>,
 function toLinkedJson(lecture: Lecture): ReturnType<typeof lectureToJson> {
   const shorten = (item: PlaylistItem): PlaylistItem => {
     if (item.slide === undefined) return item;
-    return item.slide.picture === undefined ? item : { ...item, slide: { ...item.slide, text: '' } };
+    return item.slide.picture === undefined ? item : { ...item, slide: { ...omit(item.slide, 'pdf'), text: '' } };
   };
   return lectureToJson({ ...lecture, list: lecture.list.map(shorten) });
 }

@@ -6,7 +6,13 @@ import { hash64 } from '#base/hash.ts';
 import { RandomPurpose, randomBits } from '#base/random.ts';
 import { saveBackup } from '#features/lecture/backups.ts';
 import Contents from '#features/lecture/contents.tsx';
-import { addItem, moveEntry, removeEntry, writeLectureTitle, writeSlide } from '#features/lecture/editor/item-edits.ts';
+import {
+  addItem,
+  moveEntries,
+  removeEntry,
+  writeLectureTitle,
+  writeSlide,
+} from '#features/lecture/editor/item-edits.ts';
 import { editCopy } from '#features/lecture/editor/lectures.ts';
 import { openEntry } from '#features/lecture/editor/open-entry.ts';
 import { changeScene } from '#features/lecture/editor/scene-edits.ts';
@@ -123,7 +129,7 @@ it.each(sampleSeeds([1], 200))('keeps the tick of every item that is still there
     () => writeSlide(anyKey(), 'title', pick(['', 'Intor', 'Intro'])),
     () => writeSlide(anyKey(), 'markdown', pick(['', 'Why?'])),
     () => addItem(mark(pick([slide(''), scene('same-log')])), below(4)),
-    () => moveEntry(anyKey(), below(4)),
+    () => moveEntries([anyKey()], below(4)),
     async () => saved().entries.length > 1 && (await removeEntry(anyKey(), '')),
     async () => {
       const entry = pick(saved().entries);

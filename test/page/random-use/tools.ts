@@ -9,7 +9,7 @@ import {
   addScript,
   addSlide,
   keepWhatIf,
-  moveEntry,
+  moveEntries,
   removeEntry,
   writeLectureTitle,
   writeSlide,
@@ -97,7 +97,7 @@ export const LECTURE_EDITS = {
   addSlide: inEditor(addSlide),
   addScript: inEditor(addScript),
   addPlayedRun: inEditor(addPlayedRun),
-  moveItem: inEditor(({ entries }, { key }) => moveEntry(key, entries.length - 1)),
+  moveItem: inEditor(({ entries }, { key }) => moveEntries([key], entries.length - 1)),
   removeItem: inEditor((_, { key }) => removeEntry(key, '')),
   keepWhatIf: inEditor((_, entry) => entry.waiting[0] && keepWhatIf(entry, entry.waiting[0])),
 };

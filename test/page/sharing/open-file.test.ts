@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { openScenarioFile } from '#page/sharing/open-file.ts';
 import { buildScenarioFile } from '#page/sharing/save-file.ts';
+import { getSharingTexts } from '#page/sharing/texts/index.ts';
 import { getScriptLine } from '#page/store/script/script.ts';
 import { en } from '#texts/en/index.ts';
 import { app, openDefaultRun } from '../page.tsx';
@@ -20,6 +21,11 @@ it.each([
   ['picture.png', 'PNG\r\n\0\0\0\rIHDR some words'],
 ])('says what a file should be instead of %s', async (name, text) => {
   expect(await readProblem(name, text)).toBe(notAScenario);
+});
+
+it('says to export slides in Markdown as a PDF', async () => {
+  const deck = '---\nmarp: true\n---\n\n# Terms\n\n---\n\n# Votes\n';
+  expect(await readProblem('week.md', deck)).toBe(getSharingTexts('en').markdownDeck);
 });
 
 it('also says what another JSON object lacks', async () => {

@@ -105,6 +105,7 @@ describe('a playlist with ranges, slides and repetitions', () => {
   it('has a JSON Schema that names the members of each shape', () => {
     const shapes = Object.values(playlistJsonSchema()['definitions'] as Record<string, { properties: object }>);
     expect(shapes.map(({ properties }) => Object.keys(properties).join()).sort()).toEqual([
+      'file,title,pageLost',
       'id,minutes,scenario',
       'id,stop,stopLost,title,outcome,scenario,startStep,endStep',
       'scene,from,to,questions,minutes,whatIfs',

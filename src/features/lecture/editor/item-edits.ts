@@ -59,6 +59,25 @@ export function writeSlide(key: string, member: 'title' | 'text' | 'markdown' | 
   });
 }
 
+/** Gives the pages of a slide one title, so that they stay together. */
+export function writePagesTitle(keys: readonly string[], typed: string): void {
+  writeText(typed, MAX_SLIDE_LENGTH.title, (title) => {
+    const rename = (entry: LectureEntry): LectureEntry =>
+      keys.includes(entry.key) ? withSlide(entry, (slide) => ({ ...slide, title })) : entry;
+    editLecture((lecture) => ({ ...lecture, entries: lecture.entries.map(rename) }), { group: `${keys.join()} title` });
+  });
+}
+
+/** Makes a page a picture of its own, which a revised PDF leaves alone. */
+export function detachPage(key: string): void {
+  editEntry(key, (entry) => withSlide(entry, (slide) => omit(slide, 'pdf')));
+}
+
+/** Adds an item again. A revised PDF has each page once, so the copy of a page is a picture of its own. */
+export async function repeatItem(item: PlaylistItem): Promise<void> {
+  await addItem(item.slide === undefined ? item : { ...item, slide: omit(item.slide, 'pdf') });
+}
+
 /** Returns the index at which the editor adds: after the open item. */
 export function getInsertionIndex(): number {
   const { entries = [] } = getEditedLecture() ?? {};
@@ -98,10 +117,11 @@ export async function addScript(): Promise<void> {
   if (await addItem(toOwnItem(compileScript(`# ${ownExample}\n${EXAMPLE_SCRIPT}`, defaultScenario)))) changeRun();
 }
 
-export function moveEntry(key: string, to: number): void {
+export function moveEntries(keys: readonly string[], to: number): void {
   editLecture((lecture) => {
-    const moved = lecture.entries.filter((entry) => entry.key === key);
-    return { ...lecture, entries: lecture.entries.filter((entry) => entry.key !== key).toSpliced(to, 0, ...moved) };
+    const moved = lecture.entries.filter(({ key }) => keys.includes(key));
+    const others = lecture.entries.filter(({ key }) => !keys.includes(key));
+    return { ...lecture, entries: others.toSpliced(to, 0, ...moved) };
   });
 }
 

@@ -25,15 +25,16 @@ import { hasLostStop } from '../what-ifs/lost-stop.ts';
 import { getOpenWhatIf } from '../what-ifs/open-what-if.ts';
 import {
   acceptWhatIfStop,
-  addItem,
   discardWhatIf,
   keepWhatIf,
-  moveEntry,
+  moveEntries,
   removeEntry,
+  repeatItem,
   selectStops,
   setMinutes,
 } from './item-edits.ts';
 import { findLeftScene, getSceneState } from './open-scene.ts';
+import { PageList } from './page-list.tsx';
 import {
   addStopAtCursor,
   changeRun,
@@ -85,6 +86,7 @@ export function Outline({ lecture, entry }: Props) {
       </header>
       {lecture !== undefined && entry !== undefined && <MinutesField lecture={lecture} entry={entry} />}
       <div className="editor-stops">
+        {lecture !== undefined && entry !== undefined && <PageList lecture={lecture} entry={entry} />}
         {renderWhatIfs(0)}
         {isScene && shown.length === 0 && <p className="author-hint">{author.about}</p>}
         <ol>
@@ -192,9 +194,11 @@ function EntryActions({ lecture, entry: { key, item } }: EntryProps) {
   return (
     <>
       <Button onClick={() => void present()}>{author.presentFromHere}</Button>
-      {index > 0 && <Button onClick={() => moveEntry(key, index - 1)}>{author.earlier}</Button>}
-      {index < lecture.entries.length - 1 && <Button onClick={() => moveEntry(key, index + 1)}>{author.later}</Button>}
-      <Button onClick={() => void addItem(item, index + 1)}>{author.repeat}</Button>
+      {index > 0 && <Button onClick={() => moveEntries([key], index - 1)}>{author.earlier}</Button>}
+      {index < lecture.entries.length - 1 && (
+        <Button onClick={() => moveEntries([key], index + 1)}>{author.later}</Button>
+      )}
+      <Button onClick={() => void repeatItem(item)}>{author.repeat}</Button>
       <Button onClick={() => void removeEntry(key, getTitle(item))}>{author.removeItem}</Button>
     </>
   );

@@ -14,6 +14,10 @@ export const author = {
   momentLost: 'Moment lost',
   aboutMomentLost:
     'The run has changed, and the event of this stop or its answer does not happen. The stop has kept its time.',
+  pageLost: 'Page lost',
+  aboutPageLost: (file: string) => `“${file}” does not have this page. It is still presented.`,
+  page: (number: number) => `Page ${number}`,
+  aboutPages: 'These pages have one title. What you add goes after the open page.',
   keepHere: 'Keep it at this time',
   text: 'Narration',
   question: 'Question',
@@ -82,13 +86,13 @@ export const author = {
   add: {
     label: 'Add',
     first: 'What comes first?',
-    files: 'Pictures',
+    files: 'Your PDF or pictures',
     library: 'Scenes from the library',
     script: 'A script of your own',
     run: 'A scene that you play by hand',
     slide: 'A slide',
     about: {
-      files: 'You can also drop or paste them.',
+      files: 'One slide for each page.',
       library: 'Each has its stops and questions.',
       script: 'Type steps such as “S1 crashes”.',
       run: 'Crash servers and send commands.',
@@ -147,6 +151,7 @@ export const author = {
   itemProblem: (place: number, title: string, problem: string) => `${place}. ${title}: ${problem}`,
   gapKinds: {
     momentLost: 'a stop has lost its moment',
+    pageLost: 'the new PDF does not have this page',
     question: 'a question is empty',
     choice: 'a choice is empty',
     answer: 'a question has no correct choice',

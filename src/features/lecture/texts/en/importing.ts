@@ -4,6 +4,23 @@ export const importing = {
   opening: 'Opening…',
   read: (file: string, done: number, all: number) => `${file}: page ${done} of ${all}`,
   added: (count: number) => (count === 1 ? '1 slide was added.' : `${count} slides were added.`),
+  replace: (file: string, lecture: string) => `Replace “${file}” in “${lecture}”`,
+  aboutReplace: 'Your scenes, notes and titles stay with their pages.',
+  addHere: 'Add its pages after the open item',
+  asNewLecture: 'Begin a new lecture with it',
+  replaced: (matched: number, added: number, removed: number, lost: number) =>
+    `The PDF is replaced. Pages: ${matched} found again, ${added} new, ${removed} removed${lost === 0 ? '' : `, ${lost} marked as lost`}.`,
+  changedElsewhere: 'Another tab has changed this lecture meanwhile, so nothing was replaced. Import the PDF again.',
+  locked: (file: string) => `“${file}” is locked with a password. Export it again without one.`,
+  damaged: (file: string) => `“${file}” is damaged, or is not a PDF. Export or download it again.`,
+  badPage: (file: string, page: number) =>
+    `Page ${page} of “${file}” cannot be drawn, so nothing was added. Export the PDF again, or try a newer browser.`,
+  exportFirst: (file: string) => `Raftlight cannot read “${file}”. Export it as a PDF, and import that.`,
+  notInSingleFile:
+    'This single file cannot read a PDF. Import it at Raftlight’s web address, and save the lecture as a web page or a backup. Pictures of the pages work here too.',
+  readerNotLoaded:
+    'The PDF reader is not in the offline copy, and could not be downloaded. Connect to the network, reload the page, and try again. Pictures of the pages work offline too.',
+  oldBrowser: 'This browser is too old to read a PDF. Update it, or export the pages as pictures and import those.',
   empty: (file: string) => `“${file}” is empty. Export or download it again.`,
   fileTooLarge: (file: string, maxMb: number) =>
     `“${file}” is larger than ${maxMb} MB. Export it with smaller pictures, or in parts.`,

@@ -8,8 +8,9 @@ function listItems(scenes: number, slides: number): string[] {
 /** Texts for the Teach page, and for a student's way through a lecture. */
 export const lectures = {
   teach: 'Teach Raft',
-  aboutTeach: 'Present a ready-made lecture, change a copy of one, or begin your own.',
+  aboutTeach: 'Drop your own slides here as a PDF, or present a ready-made lecture.',
   browse: 'Browse scenes',
+  importPdf: 'Import a PDF',
   newLecture: 'New lecture',
   yours: 'Your lectures',
   keptHere: 'Kept in this browser, at this address',
@@ -39,6 +40,8 @@ export const lectures = {
     saved: 'The backup has everything, also your speaker notes. Do not give it to students.',
   },
   hasLostMoment: 'A stop has lost its moment',
+  hasLostPage: 'A page is not in the new PDF',
+  pages: (number: number) => count(number, 'page'),
   waiting: (number: number) => `${count(number, 'what-if')} from class to keep or discard`,
   review: 'Review',
   present: 'Present',

@@ -7,8 +7,9 @@ function listItems(scenes: number, slides: number): string {
 
 export const lectures: typeof english = {
   teach: '讲授 Raft',
-  aboutTeach: '演示现成的讲座，修改它的副本，或开始您自己的讲座。',
+  aboutTeach: '把您自己的幻灯片以 PDF 拖到这里，或演示现成的讲座。',
   browse: '浏览场景',
+  importPdf: '导入 PDF',
   newLecture: '新建讲座',
   yours: '您的讲座',
   keptHere: '保存在这个浏览器的这个地址下',
@@ -36,6 +37,8 @@ export const lectures: typeof english = {
     saved: '备份包含全部内容，也包含您的演讲备注。请不要把它发给学生。',
   },
   hasLostMoment: '有一站丢失了它的时刻',
+  hasLostPage: '有一页不在新的 PDF 中',
+  pages: (number) => `${number} 页`,
   waiting: (number) => `课堂上的 ${number} 个假设等待保留或丢弃`,
   review: '查看',
   present: '演示',

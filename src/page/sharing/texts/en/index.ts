@@ -7,6 +7,7 @@ export const messages = {
     tooManyPictures: (maxMb: number) =>
       `The file has no pictures of slides, because they take more than ${maxMb} MB together. Save a backup of each lecture under “Teach”.`,
   },
+  markdownDeck: 'This looks like slides in Markdown. Export them as a PDF, and drop that here.',
   slidePictures: {
     missing:
       'This browser does not have the picture of this slide, and a link cannot hold it. Open the lecture’s web page or file.',

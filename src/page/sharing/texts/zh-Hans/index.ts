@@ -7,6 +7,7 @@ export const messages: typeof english = {
     tooManyPictures: (maxMb) =>
       `幻灯片的图片合计超过 ${maxMb} MB，所以文件中没有图片。请在“教学”中为每场讲座保存备份。`,
   },
+  markdownDeck: '这看起来是 Markdown 格式的幻灯片。请把它导出为 PDF，再拖到这里。',
   slidePictures: {
     missing: '这个浏览器中没有这张幻灯片的图片，链接也无法容纳图片。请打开讲座的网页或文件。',
     leftOut: (count) =>
