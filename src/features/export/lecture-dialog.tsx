@@ -8,6 +8,7 @@ import { hasSpeakerNotes } from '#languages/script/model/writing/private-lines.t
 import { Button } from '#page/controls/button.tsx';
 import { CheckboxField } from '#page/controls/fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '#page/controls/modal-dialog.tsx';
+import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { usePlaylistSchedule, useSceneTitle } from '#page/scene/playlist-schedule.ts';
 import { withReplacedScenario } from '#page/scene/quiz.ts';
 import type { LinkPurpose } from '#page/sharing/disclosure.ts';
@@ -23,7 +24,7 @@ import { loadWithRetry } from '#page/store/resource-loading.ts';
 import { toItemOrigin } from '#page/store/scene/stop-selection.ts';
 import { appStore } from '#page/store/store.ts';
 import { createSceneTextLocalizer, useFeatureTexts } from '#page/store/texts.ts';
-import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '#page/store/view/page-url.ts';
+import { buildIframeHtml, findSavedLectureElement, getPageBaseUrl, isLocalUrl } from '#page/store/view/page-url.ts';
 import { listPictures } from '#scenario/library/pictures.ts';
 import { getItemName, type Lecture, type Playlist, type Slide } from '#scenario/library/playlist.ts';
 import { loadPlaylistScene } from '#scenario/library/scene.ts';
@@ -48,9 +49,11 @@ interface PlannedScene extends PrintedScene {
 
 const getQuizItems = ({ stops }: PlannedScene) => stops.flatMap(({ item }) => item ?? []);
 
-/** Shares a lecture or one scene: its link, and behind two rows everything that can be printed, embedded or saved. */
+/** Shares a lecture or one scene: its link, its web page, and behind two rows everything that can be printed, embedded or saved. */
 export default function ShareLectureDialog({ request }: { readonly request: FeatureSlotProps['scenes'] }) {
-  const { lecture, name } = request;
+  const { name } = request;
+  const [address, setAddress] = useState(request.lecture.address);
+  const lecture = useMemo(() => ({ ...request.lecture, address }), [request.lecture, address]);
   const { figures, dialogs, embed, playlists } = useFeatureTexts(getPicturesTexts);
   const { course } = figures;
   const [withSpeakerNotes, setWithSpeakerNotes] = useState(false);
@@ -64,11 +67,26 @@ export default function ShareLectureDialog({ request }: { readonly request: Feat
   const hasPictures = listPictures(lecture.list).length > 0;
   const whatIfs = lecture.list.flatMap((item) => item.whatIfs ?? []);
   const reportProblem = (problem: string): void => setProblems([problem]);
+  const fileProps: FileProps = { name, lecture, purpose, onProblem: reportProblem };
+  const notesBox = hasNotes && (
+    <CheckboxField label={dialogs.share.withSpeakerNotes} checked={withSpeakerNotes} onChange={setWithSpeakerNotes} />
+  );
+  const webPage = (
+    <FeatureSlot
+      at="lecturePage"
+      name={name}
+      lecture={lecture}
+      withSpeakerNotes={withSpeakerNotes}
+      onAddress={setAddress}
+    />
+  );
 
   return (
     <ModalDialog title={course.title(name)}>
       <div className="share-form">
-        {hasPictures && <p className="window-note">{course.noPictures}</p>}
+        {hasPictures && notesBox}
+        {hasPictures && webPage}
+        {hasPictures && findSavedLectureElement() === null && <p className="window-note">{course.noPictures}</p>}
         {link?.isTooLarge !== true && (
           <>
             <p className="window-note">{course.about(whatIfs.length)}</p>
@@ -86,23 +104,18 @@ export default function ShareLectureDialog({ request }: { readonly request: Feat
           <>
             <p className="window-note">{link.isTooLarge ? dialogs.share.tooLarge : course.tooLong}</p>
             <div className="share-row">
-              <SaveLectureButton {...request} purpose={purpose} onProblem={reportProblem} />
+              <SaveLectureButton {...fileProps} />
             </div>
           </>
         )}
         {isLocalUrl(getPageBaseUrl().url) && <p className="window-note">{embed.onlyHere}</p>}
-        {hasNotes && (
-          <CheckboxField
-            label={dialogs.share.withSpeakerNotes}
-            checked={withSpeakerNotes}
-            onChange={setWithSpeakerNotes}
-          />
-        )}
+        {!hasPictures && notesBox}
         {link?.isTooLarge !== true && (
           <CheckboxField label={course.opensPresentation} checked={opensPresentation} onChange={setOpensPresentation} />
         )}
+        {!hasPictures && webPage}
         <ValidationErrorList problems={problems} />
-        <Exports {...request} purpose={purpose} onProblem={reportProblem} />
+        <Exports {...fileProps} />
       </div>
     </ModalDialog>
   );
@@ -193,8 +206,6 @@ function Exports(props: FileProps) {
   const hasQuestions = isReady && questions.length > 0;
   const hasHandout = hasQuestions || (isReady && list.some(({ slide, whatIfs }) => (slide ?? whatIfs) !== undefined));
 
-  const savePage = (): void =>
-    downloadFile(`${file}.html`, buildCoursePageHtml(name, hash, scenes, texts), 'text/html');
   const saveGift = (): void => {
     const asking = scenes.filter((scene) => getQuizItems(scene).length > 0);
     const categories = asking.map((scene) => quizToGift(scene.title, getQuizItems(scene), quiz));
@@ -232,9 +243,6 @@ function Exports(props: FileProps) {
         <SandboxWarning />
         <div className="share-row">
           <SaveLectureButton {...props} />
-          <Button variant="secondary" disabled={!isReady} onClick={savePage}>
-            {course.savePage}
-          </Button>
           <Button variant="secondary" disabled={!hasQuestions} onClick={saveGift}>
             {quiz.saveGift}
           </Button>
@@ -391,29 +399,4 @@ function toHtml(node: SlideNode): string {
   const pairs = Object.entries(attributes).map(([name, value]) => `${name}="${escapeHtml(String(value))}"`);
   const opening = [tag, ...pairs].join(' ');
   return `<${opening}>${tag === 'p' ? inner.trimEnd().replaceAll('\n', '<br>') : inner}</${tag}>`;
-}
-
-/** Builds a standalone HTML page with the link, the schedule and the embedded scenes. */
-function buildCoursePageHtml(
-  name: string,
-  hash: string | null,
-  scenes: readonly PlannedScene[],
-  texts: PicturesTexts,
-): string {
-  const { columns, plan } = texts.figures.course;
-  const link = hash === null ? null : escapeHtml(getPageBaseUrl().url + hash);
-  const row = (tag: string, cells: readonly string[]): string =>
-    `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join('')}</tr>`;
-  return [
-    `<!doctype html>\n<html lang="${appStore.getState().language}">\n<meta charset="utf-8">`,
-    '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    `<title>${escapeHtml(name)}</title>`,
-    '<style>body { max-width: 60em; margin: auto; padding: 1em; font-family: sans-serif } td, th { padding-right: 1em; text-align: left }</style>',
-    `<h1>${escapeHtml(name)}</h1>`,
-    ...(link === null ? [] : [`<p><a href="${link}">${link}</a></p>`]),
-    `<h2>${escapeHtml(plan)}</h2>\n<table>`,
-    row('th', columns.slice(0, 2)),
-    ...scenes.map(({ minutes, title }) => row('td', [minutes ?? '', title])),
-    `</table>\n${buildEmbedHtml(scenes, texts)}\n`,
-  ].join('\n');
 }

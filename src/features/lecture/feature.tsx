@@ -2,6 +2,7 @@ import './adopt-playlist.ts';
 import './prepare-neighbours.ts';
 import './progress.ts';
 import './what-ifs/watch-presentation.ts';
+import { lazyModule } from '#base/lazy-module.ts';
 import { Button } from '#page/controls/button.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import { lazyComponent, preload } from '#page/loading/lazy-component.ts';
@@ -18,6 +19,7 @@ import { currentTimeline, isEmbedded, isPresentationMode } from '#page/store/sel
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts, useTexts } from '#page/store/texts.ts';
 import type { AppState, Place } from '#page/store/types.ts';
+import { findSavedLectureElement } from '#page/store/view/page-url.ts';
 import { isDebuggerShown } from '#page/store/view/pane-choice.ts';
 import { showContents } from '#page/store/view/view-actions.ts';
 import { isCoursePlaylist } from '#scenario/library/course.ts';
@@ -51,6 +53,8 @@ const ContentsScreen = lazyComponent(async () => ({ default: (await import('./co
 const LecturePosition = lazyComponent(() => import('./lecture-position.tsx'), 'rest', Nothing);
 const WhatIfButtons = lazyComponent(() => import('./what-ifs/what-if-buttons.tsx'), 'rest', Nothing);
 
+const pageOpener = lazyModule(() => import('./web-page/open-page.ts'));
+
 function askHere(): void {
   if (getCurrentRun(appStore.getState()).kind === 'script' && !isEditorScreenShown(appStore.getState())) {
     withScriptRuntime(({ addQuestionLine }) => addQuestionLine());
@@ -79,6 +83,8 @@ export const lectureFeature: Feature = {
     side: SideSlot,
     title: TitleSlot,
     event: EventSlot,
+    lecturePage: lazyComponent(() => import('./web-page/page-section.tsx')),
+    closing: lazyComponent(() => import('./web-page/closing-address.tsx'), 'rest', Nothing),
     slideFoot: KeptWhatIfs,
     speakerTools: KeptWhatIfs,
     aboveShareLink: PicturesNote,
@@ -96,6 +102,8 @@ export const lectureFeature: Feature = {
   },
   headline: getWhatIfHeadline,
   openSlides,
+  openAddress: (open, isHome) =>
+    findSavedLectureElement() === null ? null : pageOpener.load().then((page) => page.openPageAddress(open, isHome)),
   openLink: (place, { afterOpen }) => {
     const opensContents = isLectureOpening(place);
     if (opensContents || appStore.getState().areContentsOpen) afterOpen(() => showContents(opensContents));
@@ -214,7 +222,8 @@ function KeptWhatIfs() {
 function PicturesNote() {
   const { noPictures } = useFeatureTexts(getLectureLabels);
   const hasPictures = useAppState((state) => getActiveLecture(state).list.some(({ slide }) => slide?.picture));
-  return hasPictures && <p className="window-note">{noPictures}</p>;
+  // A link to a lecture's web page finds the pictures there.
+  return hasPictures && findSavedLectureElement() === null && <p className="window-note">{noPictures}</p>;
 }
 
 function ShareLectureRow() {

@@ -37,6 +37,7 @@ export interface SavedLecture {
   /** Set if links and files know it by another ID, which a second record may have as well. */
   readonly version?: { readonly of: string; readonly addedAtMs: number };
   readonly title: string;
+  readonly address?: string | undefined;
   readonly entries: readonly LectureEntry[];
   readonly unreadable?: readonly UnreadableEntry[];
   /** For a ready-made or received lecture that is stored only for its waiting what-ifs: the hash of its text. */
@@ -137,8 +138,8 @@ export function writeLectures({ lectures, unreadable, ...head }: LectureStore): 
 const hashEntry = weakMemoize((entry: LectureEntry) => ({ hash: hash64(formatEntry(entry).json) }));
 
 /** Returns a hash of all that a lecture holds. */
-export function hashLecture({ title, entries, unreadable }: SavedLecture): string {
-  return hash64(JSON.stringify([title, entries.map((entry) => hashEntry(entry).hash), unreadable]));
+export function hashLecture({ title, address, entries, unreadable }: SavedLecture): string {
+  return hash64(JSON.stringify([title, address, entries.map((entry) => hashEntry(entry).hash), unreadable]));
 }
 
 /** Merges imported lectures with the stored ones. Of two versions of one lecture, both stay. */

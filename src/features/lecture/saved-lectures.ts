@@ -91,14 +91,13 @@ export function createEntry(item: PlaylistItem): LectureEntry {
 
 /** Returns a record for a lecture, in which it and its items keep their IDs. It replaces no other record. */
 export function toSavedLecture(lecture: Lecture): SavedLecture {
-  const { id = createId(), title = '', list } = lecture;
+  const { id = createId(), title = '', address, list } = lecture;
   const itemIds = listItemIds(lecture);
   const entries = list.map((item, index) => ({ key: createId(), itemId: at(itemIds, index), item, waiting: [] }));
 
   const isTaken = getSavedLectures().some((other) => other.id === id || getPublishedId(other) === id);
-  return isTaken
-    ? { id: createId(), version: { of: id, addedAtMs: Date.now() }, title, entries }
-    : { id, title, entries };
+  const contents = { title, ...(address && { address }), entries };
+  return isTaken ? { id: createId(), version: { of: id, addedAtMs: Date.now() }, ...contents } : { id, ...contents };
 }
 
 export function addLecture(lecture: SavedLecture): void {
@@ -120,8 +119,13 @@ export function removeLecture(id: string): void {
 }
 
 export const toLecture = weakMemoize((saved: SavedLecture): Lecture => {
-  const { title, entries } = saved;
-  const lecture = { id: getPublishedId(saved), title, list: entries.map(({ item }) => item) };
+  const { title, address, entries } = saved;
+  const lecture = {
+    id: getPublishedId(saved),
+    title,
+    ...(address && { address }),
+    list: entries.map(({ item }) => item),
+  };
   return withItemIds(
     lecture,
     entries.map(({ itemId }) => itemId),

@@ -160,8 +160,9 @@ async function discloseView(state: AppState, purpose: LinkPurpose): Promise<AppS
   return { ...state.linkOptions, list: formatLecture(await discloseLecture(getActiveLecture(state), purpose)) };
 }
 
-export async function discloseLecture({ id, title, itemIds, list }: Lecture, purpose: LinkPurpose): Promise<Lecture> {
-  return { id, title, itemIds, list: await Promise.all(list.map((item) => discloseItem(item, purpose))) };
+export async function discloseLecture(lecture: Lecture, purpose: LinkPurpose): Promise<Lecture> {
+  const { id, title, address, itemIds, list } = lecture;
+  return { id, title, address, itemIds, list: await Promise.all(list.map((item) => discloseItem(item, purpose))) };
 }
 
 async function discloseItem(item: PlaylistItem, purpose: LinkPurpose): Promise<PlaylistItem> {

@@ -1,10 +1,12 @@
 import { isDeepEqual } from '#base/deep-equal.ts';
 import { getTexts } from '#texts/index.ts';
+import { getFeatures } from '../store/feature.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { loadWithRetry } from '../store/resource-loading.ts';
 import { appStore, capturePlace, changePlace } from '../store/store.ts';
 import { loadPlaceDependencies, restorePlace, restorePlaceInRun } from '../store/stored-place.ts';
 import { followUrlRoute } from '../store/view/page-actions.ts';
+import { isHomeHash } from '../store/view/page-url.ts';
 import { findUrlLanguage } from '../store/view/preferences.ts';
 import { parseRouteHash } from '../store/view/route.ts';
 import type { RouteLocation } from '../store/view/view-types.ts';
@@ -13,7 +15,6 @@ import { describeOpenResult, isRunOpen, mayNeedNewerVersion, type OpenLinkResult
 import { reloadIfOutdated } from './offline.ts';
 import { applyLinkLanguage, openUrlHash } from './open-link.ts';
 import { parseResultLink } from './route-link.ts';
-
 import { getBasePath, writeHistoryEntry } from './write-history.ts';
 
 /** Opens what an address or an entry of the browser's history leads to. */
@@ -40,7 +41,22 @@ export function keepRun(route: RouteLocation | null, state: HistoryEntry | null)
   return state === null ? route !== null && parseResultLink(location.hash) === null : place !== null;
 }
 
-export async function openHistoryEntry(
+export function openHistoryEntry(
+  hash: string,
+  state: HistoryEntry | null,
+  startFresh: () => void,
+  navigation: Navigation,
+): Promise<void> {
+  const open = (): Promise<void> => openStoredOrFresh(hash, state, startFresh, navigation);
+  const isHome = state?.place === undefined && isHomeHash(hash);
+  for (const { openAddress } of getFeatures()) {
+    const opening = openAddress?.(open, isHome) ?? null;
+    if (opening !== null) return opening;
+  }
+  return open();
+}
+
+async function openStoredOrFresh(
   hash: string,
   state: HistoryEntry | null,
   startFresh: () => void,

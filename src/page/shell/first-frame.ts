@@ -1,4 +1,5 @@
 import { onPageEnd, setPageTimeout } from '#scheduler/page-lifetime.ts';
+import { findSavedLectureElement, isHomeHash } from '../store/view/page-url.ts';
 
 /** The longest time for which the static frame covers an app whose parts are still loading. */
 const MAX_WAIT_MS = 1000;
@@ -65,7 +66,7 @@ export function removeOpeningNoticeWhenReady(root: HTMLElement): void {
   observer.observe(root, { childList: true, subtree: true });
 }
 
-/** Returns whether the address asks for the first screen, and not for a link, a route or an earlier session. */
+/** Returns whether the address asks for the first screen, and not for a link, a route, an earlier session or a saved lecture. */
 export function isFirstVisitUrl(): boolean {
-  return ['', '#', '#/'].includes(location.hash) && history.state === null;
+  return isHomeHash(location.hash) && history.state === null && findSavedLectureElement() === null;
 }

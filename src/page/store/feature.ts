@@ -53,6 +53,11 @@ export interface Feature {
   readonly onArrowKey?: (direction: 1 | -1) => boolean;
   /** Returns the place that a link is to open, given the one that has been read so far. It must not change the store. */
   readonly openLink?: (place: Place, context: LinkContext) => Place | Promise<Place>;
+  /**
+   * Takes over the opening of the page's address or of a history entry, or returns null. `open` does what the page would.
+   * `isHome` says that the address names nothing.
+   */
+  readonly openAddress?: (open: () => Promise<void>, isHome: boolean) => Promise<void> | null;
   /** Returns the link hash of the disclosed moment if the feature created the run and has its own link format, else null. */
   readonly getLinkHash?: (view: LinkViewOptions, content: Disclosed) => Promise<string> | null;
   /** Returns a better address under which to share a link, or null if the feature has none. */
@@ -181,6 +186,15 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   screen: object;
   /** For the button that shares a scene or a lecture. `name` stands in for a title that it lacks. */
   scenes: { readonly name: string; readonly lecture: Lecture };
+  /** In the dialog that shares a lecture. `onAddress` is told where the user has uploaded its web page. */
+  lecturePage: {
+    readonly name: string;
+    readonly lecture: Lecture;
+    readonly withSpeakerNotes: boolean;
+    readonly onAddress: (address: string | undefined) => void;
+  };
+  /** On the screen after a presentation's last item. */
+  closing: object;
   /** On the card of a scene of the library. */
   sceneCard: { readonly scene: SceneRef; readonly title: string };
   /** Beside the harm in the demonstration of a broken rule. */

@@ -29,10 +29,14 @@ const idSchema = patternSchema(/^[a-z0-9-]{1,40}$/, 'a name of small letters, di
 
 const MAX_ITEM_ID_LENGTH = 100;
 
+/** A lecture's address. A longer one would not fit into a QR code. */
+export const ADDRESS_PATTERN = /^https?:\/\/[!-~]{1,290}$/;
+
 /** The members that name a lecture and its items. */
 export const lectureNameSchema = objectSchema({
   id: v.exactOptional(idSchema),
   title: v.exactOptional(textSchema(MAX_TITLE_LENGTH)),
+  address: v.exactOptional(patternSchema(ADDRESS_PATTERN, 'an address such as "https://example.org/raft.html"')),
   itemIds: v.exactOptional(v.record(v.string(), textSchema(MAX_ITEM_ID_LENGTH))),
 });
 

@@ -90,6 +90,8 @@ export interface Lecture {
   readonly title?: string | undefined;
   /** The ID of each item that has another than its default one, by that default (item-ids.ts). Never empty. */
   readonly itemIds?: Readonly<Record<string, string>> | undefined;
+  /** Where the lecturer has uploaded its web page. */
+  readonly address?: string | undefined;
   readonly list: Playlist;
 }
 
@@ -184,12 +186,13 @@ interface PlaylistJson extends Omit<Lecture, 'list'> {
 }
 
 /** Writes version 1 wherever that can hold the lecture, so that older releases open it. */
-export function lectureToJson({ id, title, itemIds, list }: Lecture): PlaylistJson {
+export function lectureToJson({ id, title, itemIds, address, list }: Lecture): PlaylistJson {
   const hasNewMembers = list.some(({ slide }) => (slide?.picture ?? slide?.notes) !== undefined);
   return {
     raftlightPlaylist: hasNewMembers || list.length > MAX_PLAYLIST_LENGTH ? PLAYLIST_VERSION : 1,
     ...(id && { id }),
     ...(title && { title }),
+    ...(address && { address }),
     scenes: list.map(itemToJson),
     ...(itemIds && { itemIds }),
   };
@@ -256,7 +259,7 @@ export function restoreLecture(formatted: string): Lecture {
 }
 
 export function formatLecture(lecture: Lecture): string {
-  return lecture.id || lecture.title || lecture.itemIds
+  return lecture.id || lecture.title || lecture.itemIds || lecture.address
     ? JSON.stringify(lectureToJson(lecture))
     : formatPlaylist(lecture.list);
 }

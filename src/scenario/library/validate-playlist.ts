@@ -30,6 +30,7 @@ export function validatePlaylist(json: unknown): Result<Lecture, string> {
     scenes,
     id,
     title,
+    address,
     itemIds,
   } = (json ?? {}) as { readonly [member: string]: unknown };
   if (typeof version === 'number' && version > PLAYLIST_VERSION)
@@ -46,6 +47,7 @@ export function validatePlaylist(json: unknown): Result<Lecture, string> {
   const name = v.safeParse(lectureNameSchema, {
     ...(id !== undefined && { id }),
     ...(title !== undefined && { title }),
+    ...(address !== undefined && { address }),
     ...(itemIds !== undefined && { itemIds }),
   });
   if (!name.success) return fail(`The lecture’s ${v.getDotPath(name.issues[0]) ?? 'name'}: ${name.issues[0].message}`);

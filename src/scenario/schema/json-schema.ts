@@ -22,7 +22,7 @@ export function scenarioJsonSchema(): JsonSchema {
 /** Returns the playlist format as JSON Schema. Names of scenes and embedded scenarios are checked when the file is opened. */
 export function playlistJsonSchema(): JsonSchema {
   const shared = new JsonSchemaBuilder();
-  const { id, title } = lectureNameSchema.members;
+  const { id, title, address } = lectureNameSchema.members;
   const scenes = { type: 'array', minItems: 1, items: shared.convert(playlistItemSchema) };
   const strings = { type: 'object', additionalProperties: { type: 'string' } };
   return {
@@ -33,6 +33,7 @@ export function playlistJsonSchema(): JsonSchema {
       raftlightPlaylist: { enum: [1, 2] },
       id: shared.convert(id),
       title: shared.convert(title),
+      address: shared.convert(address),
       scenes,
       itemIds: strings,
       pictures: strings,

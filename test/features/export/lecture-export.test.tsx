@@ -54,11 +54,10 @@ beforeEach(async () => {
   await renderDialog({ kind: 'lecture', name: 'Mine', lecture: { id: 'mine', title: 'Mine', list: LIST } }, /Mine/);
 });
 
-it('keeps a slide as text in the embed code, the course page and the handout', async () => {
+it('keeps a slide as text in the embed code and the handout', async () => {
   const { course, handout } = getPicturesTexts('en').figures;
   await click(handout.print.handout);
   expectSlideAsText(document.querySelector('.paper') as Element);
-  expectSlideAsText(parseHtml(await download(course.savePage)));
 
   const code = screen.getByRole<HTMLTextAreaElement>('textbox', { name: course.frames });
   const embedded = parseHtml(code.value);

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { messages } from '#features/lecture/texts/en/index.ts';
 import { messages as sharing } from '#page/sharing/texts/en/index.ts';
@@ -8,7 +9,7 @@ import { expect, test } from '../../browser/fixture.ts';
 import { waitUntilIdle } from '../../browser/idle.ts';
 import { makePdf } from './make-pdf.ts';
 
-const { author, importing, lectures } = messages;
+const { author, importing, lectures, webPage } = messages;
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -47,7 +48,10 @@ function inspectPicture(image: HTMLImageElement) {
   };
 }
 
-test('a dropped PDF gets a scene between its pages, is revised, and is presented', async ({ page }) => {
+test('a dropped PDF gets a scene between its pages, is revised, is presented, and is saved as a page', async ({
+  page,
+  browser,
+}, testInfo) => {
   await page.goto('/#/teach');
   await waitUntilIdle(page);
   await drop(page, 'Week 3.pdf', makePdf(DECK));
@@ -79,6 +83,47 @@ test('a dropped PDF gets a scene between its pages, is revised, and is presented
   const picture = page.getByRole('img', { name: 'Terms' });
   expect(await picture.evaluate(inspectPicture)).toEqual({ width: 1920, shownWidth: 1280, isBlue: true });
   await expect(page.locator('.picture-slide')).toContainText('One leader in each term');
+
+  await page.keyboard.press('q');
+  await page.goto('/#/teach');
+  await button(page, `${lectures.edit}: Week 3`).click();
+  await button(page, en.topbar.share).click();
+  await page.getByLabel(webPage.address).fill('example.org/week-3.html');
+  await page.getByLabel(en.dialogs.share.withSpeakerNotes).check();
+  const downloading = page.waitForEvent('download');
+  await button(page, webPage.save).click();
+  const file = testInfo.outputPath('week-3.html');
+  await (await downloading).saveAs(file);
+
+  await test.step('the page works from a disk, with the speaker view', async () => {
+    const context = await browser.newContext({ offline: true, reducedMotion: 'reduce' });
+    const speaker = await context.newPage();
+    const complaints: string[] = [];
+    context.on('console', (message) => complaints.push(message.text()));
+    context.on('weberror', (error) => complaints.push(error.error().message));
+    await speaker.goto(pathToFileURL(file).href);
+    await expect(speaker.locator('.contents-item')).toContainText(['Welcome', 'Terms', 'Split vote', MARKUP]);
+    await expect(speaker.locator('meta[http-equiv="Content-Security-Policy"]')).toHaveAttribute(
+      'content',
+      /^default-src 'none'/,
+    );
+
+    await button(speaker, lectures.present).click();
+    const opening = context.waitForEvent('page');
+    await speaker.getByRole('button', { name: en.present.speaker }).click();
+    const projector = await opening;
+    await expect(projector.getByRole('img', { name: 'Welcome' })).toBeVisible();
+    await speaker.keyboard.press('PageDown');
+    await expect(speaker.getByText('Whisper')).toBeVisible();
+    await expect(projector.getByRole('img', { name: 'Terms' })).toBeVisible();
+
+    await speaker.locator('.speaker-playlist select').selectOption({ index: 4 });
+    await expect(projector.getByRole('img', { name: MARKUP })).toBeVisible();
+    await speaker.keyboard.press('PageDown');
+    await expect(projector.getByText('https://example.org/week-3.html')).toBeVisible();
+    expect(complaints).toEqual([]);
+    await context.close();
+  });
 });
 
 test('a bad file, a full storage and Cancel leave the lecture as it was', async ({ page }) => {

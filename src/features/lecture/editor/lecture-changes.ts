@@ -45,6 +45,11 @@ export function editLecture(edit: (lecture: SavedLecture) => SavedLecture, histo
   if (becomesOwn) setNotice({ kind: 'info', text: getLectureTexts(language).author.lectureCopied });
 }
 
+/** Sets where a lecture's page is uploaded. Its field has its own undo, since the editor need not be open. */
+export function setLectureAddress(before: SavedLecture, address: string | undefined): void {
+  editRecord(LECTURES, { id: before.id, before, after: { ...before, address } }, 'skip');
+}
+
 /** All typing into one `field` in a row is one undo step. */
 export function editEntry(key: string, edit: (entry: LectureEntry) => LectureEntry, field?: string): void {
   editLecture(

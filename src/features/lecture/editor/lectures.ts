@@ -76,7 +76,7 @@ export async function editCopy(lecture: Lecture): Promise<void> {
 
   const isTaken = listOwnLectures().some((own) => own.title === name && toLecture(own).id !== id);
   const title = isTaken ? getLectureTexts(language).lectures.copyOf(name).slice(0, MAX_TITLE_LENGTH) : name;
-  await openEntry(createLecture({ ...lecture, id, title }).id);
+  await openEntry(createLecture({ ...lecture, id, title, address: isNew ? undefined : lecture.address }).id);
 }
 
 /** Opens a lecture of "Your work" as one of the user's. Its text is a backup or, from older releases, a lecture's file. */

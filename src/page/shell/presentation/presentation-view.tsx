@@ -109,6 +109,7 @@ function ClosingScreen() {
   return (
     <section className="closing-screen" role="status">
       <h2>{end}</h2>
+      <FeatureSlot at="closing" />
       {!isSecond && <p>{afterEnd}</p>}
     </section>
   );

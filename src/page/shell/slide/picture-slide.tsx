@@ -1,6 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import type { Slide } from '#scenario/library/playlist.ts';
+import { getActiveLecture } from '../../scene/playlist.ts';
 import { getSharingTexts } from '../../sharing/texts/index.ts';
+import { useAppState } from '../../store/hooks.ts';
 import { usePicture } from '../../store/picture-store.ts';
 import { useFeatureTexts, useTexts } from '../../store/texts.ts';
 
@@ -15,6 +17,7 @@ interface Props {
 export function PictureSlide({ slide: { title, text }, picture, aside }: Props) {
   const { presentation } = useTexts();
   const { slidePictures } = useFeatureTexts(getSharingTexts);
+  const address = useAppState((state) => getActiveLecture(state).address);
   const url = usePicture(picture);
   const [brokenUrl, setBrokenUrl] = useState<string>();
   const isMissing = url === null || (url !== undefined && url === brokenUrl);
@@ -25,6 +28,11 @@ export function PictureSlide({ slide: { title, text }, picture, aside }: Props) 
         <div className="picture-missing">
           <h2>{title || presentation.slide}</h2>
           <p>{slidePictures.missing}</p>
+          {address !== undefined && (
+            <a href={address} rel="noreferrer">
+              {address}
+            </a>
+          )}
         </div>
       ) : (
         url !== undefined && (

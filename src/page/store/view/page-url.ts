@@ -12,10 +12,23 @@ export function isLocalUrl(url: string): boolean {
   return !/^https?:/.test(url) || /^https?:\/\/(localhost|127\.|\[::1\])/.test(url);
 }
 
-/** Returns the page's URL. For a page opened from a file, returns the canonical URL set at build time, if any. */
+export function isHomeHash(hash: string): boolean {
+  return ['', '#', '#/'].includes(hash);
+}
+
+/** In a lecture's web page, returns the element that holds its file (src/features/lecture/web-page/build-page.ts). */
+export function findSavedLectureElement(): HTMLElement | null {
+  return document.getElementById('saved-lecture');
+}
+
+/**
+ * Returns the page's URL. For a page opened from a file, returns the canonical URL set at build time, if any. So it does
+ * for a page with speaker notes, whose own address must stay unknown.
+ */
 export function getPageBaseUrl(): PageBaseUrl {
   // Strip the language parameter, because each share link carries its own language.
-  const current = location.href.replace(/#.*$/, '').replace(/\?l=[\w-]+$/, '');
+  const own = location.href.replace(/#.*$/, '').replace(/\?l=[\w-]+$/, '');
+  const current = findSavedLectureElement()?.hasAttribute('data-speaker-notes') ? '' : own;
   if (/^https?:/.test(current)) return { url: current, isPublic: true };
   const canonical = document.querySelector<HTMLLinkElement>('link[rel="canonical"]')?.href;
   return canonical === undefined ? { url: current, isPublic: false } : { url: canonical, isPublic: true };

@@ -57,21 +57,19 @@ export const figures = {
     noPictures: 'A link or embed code cannot hold the pictures of your slides. The link has only their titles.',
     opensPresentation: 'Open as a presentation',
     print: 'Print: handout, answer key',
-    files: 'Embed or file: lecture, web page, GIFT, CSV',
+    files: 'Embed or file: lecture, GIFT, CSV',
     saveLecture: 'Save the lecture as a file',
     aboutFile:
       'The lecture’s file holds the same as the link, and the pictures. For your own complete copy, save a backup under “Teach”.',
     untitled: 'A Raft exercise',
     link: 'Link for your students',
     noSecret:
-      'The embed code and the web page leave out your notes and comments. The answers are computed in the browser, so they are no secret.',
+      'The embed code leaves out your notes and comments. The answers are computed in the browser, so they are no secret.',
     frames: 'Embed code for your course page',
-    savePage: 'Save a page with the plan and embedded scenes',
     coming: 'Running the scenes to work out the answers…',
     aboutQuestions: 'Use GIFT for Moodle and CSV for spreadsheets. The browser’s print dialog can save a PDF.',
     needLink: (count: number) =>
       `${count} of the questions may need timing or a picture that the export lacks. Such a question says so, and links to its moment if this site is online.`,
-    plan: 'The plan',
     columns: ['Minute', 'Scene', 'Questions'] as readonly string[],
   },
 };

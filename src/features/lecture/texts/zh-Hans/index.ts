@@ -4,7 +4,8 @@ import { author } from './author.ts';
 import { importing } from './importing.ts';
 import { lectures } from './lectures.ts';
 import { speaker } from './speaker.ts';
+import { webPage } from './web-page.ts';
 
-const own = { author, importing, lectures, speaker };
+const own = { author, importing, lectures, speaker, webPage };
 
 export const messages = own satisfies Translated<typeof english, typeof own>;
