@@ -62,9 +62,11 @@ export function persistedValue<T>(
   const get = (): T => {
     const cache = getCache();
     const text = readStorage(name);
-    if (text === cache.text) return cache.value;
-
+    const isUnchanged = text === cache.text;
+    // With the storage's own string, the next comparison need not read a long text again.
     cache.text = text;
+    if (isUnchanged) return cache.value;
+
     cache.value = parse(text);
     for (const edit of cache.unwritten) cache.value = edit(cache.value);
     return cache.value;

@@ -140,6 +140,7 @@ function describeTile(pages: readonly LectureEntry[], minutes: number, texts: Le
 /** Returns what most needs the author's attention in a card's items, or null. */
 function findFlag(pages: readonly LectureEntry[], { author }: LectureTexts): string | null {
   if (pages.some(({ item }) => item.slide?.pdf?.pageLost)) return author.pageLost;
+  if (pages.every(({ item, waiting }) => (item.own ?? item.whatIfs ?? waiting[0]) === undefined)) return null;
 
   const { selection, own } = at(pages, 0).item;
   const waiting = pages.flatMap((entry) => entry.waiting);
