@@ -83,7 +83,7 @@ function listShownVersions(piece: SavedPiece): PieceVersion[] {
 interface Row<Item> {
   readonly item: Item;
   readonly isDeleted: boolean;
-  /** Deletes the item, or undoes that. */
+  /** Deletes the item, or restores it if it is deleted. */
   readonly toggle: () => void;
 }
 

@@ -61,7 +61,7 @@ export function isWorkFile(text: string): boolean {
   return /^\s*\{\s*"raftlightWork"\s*:/.test(text);
 }
 
-/** Adds a file's work to this browser's. Resolves to a message, and changes nothing, unless all of it can be added. */
+/** Imports all of a file's work or none of it. Resolves to an error message if the import fails. */
 export async function addWorkFile(text: string): Promise<string | null> {
   const { language, setNotice } = appStore.getState();
   const texts = getSharingTexts(language);

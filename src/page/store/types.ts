@@ -344,7 +344,7 @@ export interface AppActions {
   readonly switchBranch: (id: number) => void;
   /** Removes a branch other than the current one. Its children are reattached to its parent. */
   readonly removeBranch: (id: number) => void;
-  /** An empty name changes nothing, and one that another branch has gets a number. */
+  /** An empty name is ignored. A name that is already taken gets a number appended. */
   readonly renameBranch: (id: number, name: string, history: History) => void;
   /** Cancels the long-running task and stays at the position reached so far. */
   readonly stopProgress: () => void;

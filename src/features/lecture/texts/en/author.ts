@@ -17,7 +17,7 @@ export const author = {
   pageLost: 'Page lost',
   aboutPageLost: (file: string) => `“${file}” does not have this page. It is still presented.`,
   page: (number: number) => `Page ${number}`,
-  aboutPages: 'These pages have one title. What you add goes after the open page.',
+  aboutPages: 'These pages share a title. New items go after the selected page.',
   keepHere: 'Keep it at this time',
   text: 'Narration',
   question: 'Question',

@@ -37,7 +37,7 @@ export const lectures = {
     short: 'Back up',
     needed: 'The latest changes have no backup.',
     why: 'This browser may erase your lectures. The latest changes to this one have no backup.',
-    saved: 'The backup has everything, also your speaker notes. Do not give it to students.',
+    saved: 'The backup includes your speaker notes. Do not give it to students.',
   },
   hasLostMoment: 'A stop has lost its moment',
   hasLostPage: 'A page is not in the new PDF',

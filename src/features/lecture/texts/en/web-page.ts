@@ -14,5 +14,5 @@ export const webPage = {
   damaged: (reason: string) =>
     `The lecture in this page cannot be opened. Ask its author to save the page again. ${reason}`,
   findIt: 'Find this lecture at',
-  noAddress: 'To show the lecture’s address here, save it as a web page in “Share”, and type where you upload it.',
+  noAddress: 'To show an address here, upload the lecture as a web page and enter its address under “Share”.',
 };
