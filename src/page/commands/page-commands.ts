@@ -6,7 +6,6 @@ import { type Language, listLanguages } from '#texts/index.ts';
 import { LANGUAGE_NAMES } from '#texts/languages.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
-import { DEBUGGER_PANES } from '../layout/layout.ts';
 import {
   closePane,
   closeWhyNotPanel,
@@ -21,6 +20,7 @@ import {
   toggleDebugger,
   togglePresentedCode,
 } from '../layout/panes.ts';
+import { DEBUGGER_PANES } from '../layout/slots.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
 import { playNextEvent, playPreviousEvent } from '../scene/played-step.ts';

@@ -26,7 +26,8 @@ import {
   stopChoosingEvents,
 } from '../store/view/view-actions.ts';
 import type { QueryKind } from '../store/view/view-types.ts';
-import { DEBUGGER_PANES, getPaneChoice } from './layout.ts';
+import { getPaneChoice } from './layout-inputs.ts';
+import { DEBUGGER_PANES } from './slots.ts';
 import { getLayout } from './use-layout.ts';
 
 /** The ways in which the user opens and closes panes. */

@@ -10,7 +10,7 @@ import {
 } from '#scenario/library/playlist.ts';
 import type { LinkDebug } from '#scenario/links/link-screen.ts';
 import type { Scenario, StopJson } from '#scenario/types.ts';
-import { getPaneChoice } from '../layout/layout.ts';
+import { getPaneChoice } from '../layout/layout-inputs.ts';
 import { getLayout } from '../layout/use-layout.ts';
 import { getActiveLecture } from '../scene/playlist.ts';
 import { getBranchScenario } from '../store/branches/branching.ts';

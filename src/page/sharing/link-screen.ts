@@ -2,7 +2,7 @@ import { isSameMessage } from '#engine/simulation/choice.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isAboutExistingHosts, type LinkScreen } from '#scenario/links/link-screen.ts';
 import { toCursor } from '#timeline/stop-finder.ts';
-import { getPaneChoice } from '../layout/layout.ts';
+import { getPaneChoice } from '../layout/layout-inputs.ts';
 import { getCurrentBranch } from '../store/current-run.ts';
 import { toPlaceUpdate } from '../store/place.ts';
 import { MAX_SYNC_SEEK_STEPS } from '../store/playback/look-ahead.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { computeLayout, type Layout, type PaneSlot, type SceneFacts } from '#page/layout/layout.ts';
+import { computeLayout } from '#page/layout/compute-layout.ts';
+import type { Layout, PaneSlot, SceneFacts } from '#page/layout/layout.ts';
 import { readInitialFields } from '#page/store/fields.ts';
 import type { PaneId } from '#page/store/view/pane-choice.ts';
 import type { ViewState } from '#page/store/view/view.ts';

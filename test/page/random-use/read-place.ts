@@ -1,4 +1,4 @@
-import { getPaneChoice } from '#page/layout/layout.ts';
+import { getPaneChoice } from '#page/layout/layout-inputs.ts';
 import { toLinkDebug } from '#page/sharing/link-debug.ts';
 import { serializeActions } from '#page/store/branches/scenario-actions.ts';
 import { selectQueries } from '#page/store/place.ts';

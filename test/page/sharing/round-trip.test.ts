@@ -3,7 +3,7 @@ import { assert, expect, it, onTestFinished, vi } from 'vitest';
 import { type Job, runToCompletionAsync } from '#base/job.ts';
 import { omit } from '#base/omit.ts';
 import { stateHash } from '#engine/cluster/encode.ts';
-import { getPaneChoice } from '#page/layout/layout.ts';
+import { getPaneChoice } from '#page/layout/layout-inputs.ts';
 import { narrator } from '#page/scene/narration.ts';
 import { getPlaylistLinkView } from '#page/scene/playlist.ts';
 import * as readerEntry from '#page/sharing/enter-reader.ts';

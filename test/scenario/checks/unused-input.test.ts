@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
-import { PANES_BY_LINK_NAME } from '#page/layout/layout.ts';
+import { PANES_BY_LINK_NAME } from '#page/layout/layout-inputs.ts';
 import { findUnusedInput, findUnusedLinkInput, OPTIONAL_RAFT_FEATURES } from '#scenario/checks/unused-input.ts';
 import { sampleCases } from '../../level.ts';
 import { parseOrThrow, runTimeline } from '../../run-timeline.ts';
