@@ -54,7 +54,7 @@ test.describe('the page', () => {
     await page.getByRole('tab', { name: en.shell.story }).click();
     await page.getByLabel(en.events.search).waitFor();
     await expectAccessibleInDark(page, 'the current event');
-    for (const name of [en.shell.code, en.dialogs.breakpoints.title, en.watches.title, en.branches.title]) {
+    for (const name of [en.shell.code, en.dialogs.breakpoints.title, en.watches.title]) {
       await page.locator('.workbench :is(.tab-list, .workbench-strip)').getByText(name).click();
       await expectAccessibleInDark(page, name);
     }

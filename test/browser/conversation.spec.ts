@@ -61,8 +61,10 @@ test('three notes go from a docked Share to a phone, and a reply with a change c
     if (index > 0) await getButton(page, en.reader.next).click();
     await expect(page.getByRole('blockquote').filter({ hasText: text })).toBeInViewport({ ratio: 1 });
     await expect.poll(() => getStateHash(page)).toBe(moments[index]);
-    expect(await page.locator('.picture-column').boundingBox()).toEqual(picture);
+    // Only the long note takes some of the picture's room.
+    if (text !== LONG_NOTE) expect(await page.locator('.picture-column').boundingBox()).toEqual(picture);
   }
+  expect(picture?.height).toBeGreaterThan(SMALL_PHONE.height / 2);
   await expect(page.locator('.pointed-value')).toBeInViewport({ ratio: 1 });
   expect(await findAxeViolations(page)).toEqual([]);
 
@@ -75,6 +77,7 @@ test('three notes go from a docked Share to a phone, and a reply with a change c
   await getButton(page, en.reader.replyHere).click();
   await expect(page.getByPlaceholder(notes.example)).toBeFocused();
   await page.keyboard.type('Crash S1 and see.');
+  await expect(page.getByRole('button', { name: share.copy })).toBeInViewport({ ratio: 1 });
   const answered = await getStateHash(page);
 
   await receive(page, await copyLink(page), LAPTOP);

@@ -1,5 +1,4 @@
 import type { Locator } from '@playwright/test';
-import { en } from '#texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 
 test.use({ restartsPage: true });
@@ -28,13 +27,4 @@ test('the button for the next scene has two lines, whatever the title’s length
 
   await expect(label).toContainText('Figure 3.4');
   expect(await countLines(label)).toBe(2);
-});
-
-test('a small phone shows the whole title of the breakpoints’ tab', async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  await page.goto('#/run?at=400ms');
-  await expect(page.locator('.server-node')).toHaveCount(5);
-  await page.keyboard.press('p');
-
-  await expect(page.getByRole('tab', { name: en.shell.breakpointsShort })).toBeInViewport({ ratio: 0.99 });
 });

@@ -41,12 +41,13 @@ test('a lesson steps in both directions, asks a question, and takes the answer f
 test.describe('on a small phone', () => {
   test.use({ viewport: { width: 360, height: 740 }, hasTouch: true });
 
-  test('all six tabs of Paxos fit', async ({ page }) => {
+  test('the tabs of Paxos fit, and More has the rest', async ({ page }) => {
     await openScenePage(page, '#/scene/paxos-and-raft?stop=3');
 
-    await expect(page.getByRole('tab')).toHaveCount(6);
-    const overflow = await page.getByRole('tablist').evaluate((list) => list.scrollWidth - list.clientWidth);
-    expect(overflow).toBe(0);
+    await expect(page.getByRole('tab')).toHaveCount(3);
+    await expect(page.locator('.more-tabs')).toBeInViewport({ ratio: 0.99 });
+    await page.locator('.more-tabs').click();
+    await expect(page.getByRole('group', { name: en.shell.views }).getByRole('button')).toHaveCount(3);
   });
 });
 

@@ -143,7 +143,7 @@ test('a dropped script opens in the editor, is shared as Markdown, and plays on 
   await page.keyboard.press('Escape');
 
   await click(page, en.transport.play);
-  await expect(page.locator('.transport-position')).toContainText(en.shell.branchName(2));
+  await expect(page.locator('.transport-position')).toContainText(en.whatIfNames.playsOn);
   await getLines(page).first().click();
   await expect(page.locator('.transport-position')).toContainText(en.actionBar.lineOf(1, 2));
 });

@@ -239,9 +239,11 @@ async function listEventsOfNext(page: Page, after: number, steps: number): Promi
 
 /** Puts the original run, which follows Raft, beside the bug, and opens the page's link in a fresh profile. */
 async function expectLinkShowsFixBeside(page: Page): Promise<void> {
-  await page.getByRole('tab', { name: en.branches.title }).click();
-  await page.getByRole('button', { name: en.branches.compareName(en.shell.mainBranch) }).click();
-  await page.getByRole('tab', { name: en.shell.story }).click();
+  await page.locator('.transport-runs').click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: en.branches.compareName(en.shell.mainBranch) })
+    .click();
   const difference = (on: Page) => on.getByRole('button', { name: startingWith(en.branches.side.part(ANY, ANY)) });
   const expected = await difference(page).innerText();
   await runPaletteCommand(page, en.menus.share);

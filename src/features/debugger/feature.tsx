@@ -53,7 +53,6 @@ export const debuggerFeature: Feature = {
     comparison: lazyComponent(() => import('./what-ifs/comparison-view.tsx')),
     'list-breakpoints': lazyComponent(() => import('./breakpoints/breakpoints-pane.tsx')),
     'list-watches': lazyComponent(() => import('./breakpoints/watches-pane.tsx')),
-    'list-whatIfs': lazyComponent(() => import('./what-ifs/what-ifs-pane.tsx')),
   },
   slots: {
     cause: lazyComponent(() => import('./code/mistake-diff.tsx'), 'rest'),

@@ -19,7 +19,7 @@ export function steerRun(goal: SteeringGoal): void {
   const state = appStore.getState();
 
   // Actions start from here: at the cursor's time, and after a script or an earlier command has released its timers.
-  const start = applyActionsAtCursor(state, [], String);
+  const start = applyActionsAtCursor(state, []);
   const { timeline } = getCurrentBranch(start);
   const world = { ...timeline.worldAt(start.cursor.step), nowUs: start.cursor.atUs };
 

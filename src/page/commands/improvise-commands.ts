@@ -7,6 +7,7 @@ import { createMessyLogsScenario } from '#scenario/library/messy-logs.ts';
 import { formatScenarioProblem } from '#scenario/problem.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
+import { nameWhatIf } from '#texts/describe/what-if-name.ts';
 import { getTexts } from '#texts/index.ts';
 import type { Texts } from '#texts/texts.ts';
 import { createVariant } from '#timeline/editing/variant.ts';
@@ -299,9 +300,9 @@ function createMembershipCommand(
       state.openVariantBranch(variant.value, context.texts.actionBar.improvise.withMembership);
       seekToCursor(state.cursor);
       // The user has given one command, so its actions share the variant's undo step.
-      const { branchName } = context.texts.shell;
+      const name = nameWhatIf(actions, undefined, context);
       state.reviseRun(
-        (_, now) => keepEditedScene(applyActionsAtCursor(now, actions, branchName, { mayJoin: true })),
+        (_, now) => keepEditedScene(applyActionsAtCursor(now, actions, { name, mayJoin: true })),
         'amend',
       );
       state.play();

@@ -13,7 +13,6 @@ import {
   openEventSearch,
   openPane,
   openQueryList,
-  openWhatIfs,
   showSceneDiagram,
   startManualScheduling,
   stopManualScheduling,
@@ -163,7 +162,7 @@ function historyCommands(context: CommandContext): readonly UiCommand[] {
   const noUndo = store.hasForgottenUndo ? why.undoLimit(MAX_UNDO_DEPTH) : why.nothingToUndo;
 
   return withOptions({ mainMenu: ['run', 4], group: 'whatIfs' }, [
-    item('branches', openWhatIfs),
+    item('branches', () => openDialog({ kind: 'branches' })),
     item('undo', store.undo, {
       keys: ['Ctrl Z'],
       reasonIfNot: store.undoStack.length > 0 ? null : noUndo,

@@ -17,7 +17,7 @@ function listRivalSets(servers: readonly Address[]): Address[][] {
 }
 
 function splitsVote(snapshot: RunDocument, actions: readonly ClusterAction[]): boolean {
-  const { timeline } = getCurrentBranch(applyActionsAtCursor(snapshot, actions, String));
+  const { timeline } = getCurrentBranch(applyActionsAtCursor(snapshot, actions));
   // No other timer can expire and interfere before the shortest timeout, once the vote requests have reset it.
   timeline.extendTo({ atUs: snapshot.cursor.atUs + timeline.spec.electionTimeout.lowUs, maxSteps: MAX_TRIAL_STEPS });
   const changes = timeline.laneChanges.filter(({ step }) => step > snapshot.cursor.step);

@@ -23,15 +23,17 @@ export function TabList<Id extends string>({ label, tabs, active, controls, onSe
     onSelect(tabs[next]?.id ?? active);
     event.currentTarget.querySelectorAll('button')[next]?.focus({ preventScroll: isInIframe() });
   };
+  // The active pane may be one that has no tab of its own.
+  const focusable = tabs.some(({ id }) => id === active) ? active : tabs[0]?.id;
   return (
-    <div className="tab-list" role="tablist" aria-label={label} data-tabs={tabs.length} onKeyDown={onKeyDown}>
+    <div className="tab-list" role="tablist" aria-label={label} onKeyDown={onKeyDown}>
       {tabs.map(({ id, title }) => (
         <Button
           key={id}
           role="tab"
           aria-selected={id === active}
           aria-controls={controls}
-          tabIndex={id === active ? 0 : -1}
+          tabIndex={id === focusable ? 0 : -1}
           onMouseDown={(event) => event.preventDefault()}
           onClick={() => onSelect(id)}
         >

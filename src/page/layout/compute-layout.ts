@@ -40,7 +40,7 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     table: {
       isDetailed,
       canScale: !isDetailed && !isEmbed,
-      canFold: !isEmbed && !choice.isDebuggerOpen,
+      canFold: !isEmbed && !choice.isDebuggerOpen && column !== 'notes',
       canUnfold: canUnfoldTable,
     },
   };

@@ -6,10 +6,9 @@ import { hasReceivedNotes, isPlainRun } from '../store/current-run.ts';
 import { isPresentationMode } from '../store/selectors.ts';
 import { appStore, updateStoredField } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
-import { openDialog } from '../store/view/open-dialog.ts';
 import { restoreFocusTo } from '../store/view/open-menu.ts';
 import type { PaneChoice, PaneId } from '../store/view/pane-choice.ts';
-import { LIST_PANES, PICTURE_PANES, SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
+import { LIST_PANES, PICTURE_PANES, SIDE_PANES } from '../store/view/pane-choice.ts';
 import { updateOverlay } from '../store/view/presentation-overlay.ts';
 import {
   chooseDiagram,
@@ -57,10 +56,11 @@ export function selectDebuggerTab(pane: PaneId): void {
   bringTabToFront(pane);
 }
 
-/** Opens a list at the foot of the debugger in place of the other. Null closes both. */
+/** Opens a list at the foot of the debugger in place of the other, and focuses its field. Null closes both. */
 export function showListInStrip(list: PaneId | null): void {
-  const others = appStore.getState().tabs.filter((name) => !STRIP_PANES.some((pane) => pane === name));
+  const others = appStore.getState().tabs.filter((name) => !LIST_PANES.some((pane) => pane === name));
   reorderTabs(list === null ? others : [list, ...others]);
+  if (list !== null) requestFieldFocus(list === 'list-breakpoints' ? 'breakpoints' : 'watches');
 }
 
 /** Shows a pane, and opens the debugger if the pane belongs to it. */
@@ -125,12 +125,6 @@ export function togglePresentedCode(): void {
 export function showStoryAbout(step: number): void {
   openPane('story');
   chooseStorySubject(step);
-}
-
-/** Presentation mode has no debugger, so it shows the what-ifs in a dialog. */
-export function openWhatIfs(): void {
-  if (isPresentationMode(appStore.getState())) openDialog({ kind: 'branches' });
-  else openPane('list-whatIfs');
 }
 
 /** Opens the story and focuses its search field. */

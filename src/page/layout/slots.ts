@@ -44,15 +44,14 @@ function hasDetailsSubject({ whyNot, selection }: LayoutView): boolean {
  * Returns the slot with the debugger's tabs. The details are a tab while there is a selection or a question. Otherwise
  * they mean the current event, in Code.
  */
-export function arrangeDebuggerTabs({ view, scene, choice, fitsThreePanes }: Inputs): PaneSlot {
+export function arrangeDebuggerTabs({ view, scene, choice, screen, fitsThreePanes }: Inputs): PaneSlot {
   const hasSubject = hasDetailsSubject(view);
-  const panes: PaneId[] = choice.isDebuggerOpen
-    ? ['story', 'code', 'spaceTime', 'list-whatIfs']
-    : ['story', 'spaceTime'];
+  const panes: PaneId[] = choice.isDebuggerOpen ? ['story', 'code', 'spaceTime'] : ['story', 'spaceTime'];
   if (choice.isDebuggerOpen && hasSubject) panes.push('details');
 
-  // Beside a script, the picture shares their pane unless there is room for a third.
-  const holdsPicture = scene.isScriptOpen && !fitsThreePanes;
+  // Beside a script, the picture shares their pane unless there is room for another, which *Share* may have taken.
+  const hasRoomForPicture = view.isShareDocked ? screen === 'wide' : fitsThreePanes;
+  const holdsPicture = scene.isScriptOpen && !hasRoomForPicture;
   if (holdsPicture) panes.unshift('cluster');
   const first = holdsPicture && !choice.isDebuggerOpen ? 'cluster' : 'story';
 
@@ -142,7 +141,7 @@ function arrangePhone(main: PaneId, beside: readonly PaneId[], hasOwnTable: bool
   return showsTable ? [tabs, ['logs']] : [tabs];
 }
 
-/** Returns a phone's tabs. In the debugger, they are those of a larger screen in their order, and then the lists. */
+/** Returns a phone's tabs. The debugger's begin with those that stay in sight beside *More*. */
 function listPhoneTabs(inputs: Inputs): readonly PaneId[] {
   if (showsReader(inputs)) return ['logs'];
 
@@ -150,9 +149,9 @@ function listPhoneTabs(inputs: Inputs): readonly PaneId[] {
   if (!inputs.choice.isDebuggerOpen) return panes;
 
   const tabs: PaneId[] = [
-    ...panes.filter((pane) => pane === 'picture' || pane === 'logs'),
     'story',
     'code',
+    ...panes.filter((pane) => pane === 'picture' || pane === 'logs'),
     'spaceTime',
   ];
   if (hasDetailsSubject(inputs.view)) tabs.push('details');

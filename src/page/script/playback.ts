@@ -1,5 +1,5 @@
 import { getTexts } from '#texts/index.ts';
-import { getNextBranchName } from '../store/branches/branch-names.ts';
+import { toDistinctName } from '../store/branches/branch-names.ts';
 import { hasStops } from '../store/current-run.ts';
 import { continueOnNewBranch, schedulePause } from '../store/scene/scene-actions.ts';
 import { getScriptLine, getStepAfterLine } from '../store/script/script.ts';
@@ -20,7 +20,7 @@ export function followPlayback(state: AppState, before: AppState): void {
   const { cursor, branches, language } = state;
   if (cursor.step < getStepAfterLine(state, Infinity)) return pauseAtScriptEnd(state);
 
-  const name = getNextBranchName(branches, getTexts(language).shell.branchName);
+  const name = toDistinctName(getTexts(language).whatIfNames.playsOn, branches);
   continueOnNewBranch({
     timeline: currentTimeline(state).branch(cursor.step, []),
     forkStep: cursor.step,

@@ -7,7 +7,7 @@ import { getCurrentBranch } from '../store/current-run.ts';
 import { toPlaceUpdate } from '../store/place.ts';
 import { MAX_SYNC_SEEK_STEPS } from '../store/playback/look-ahead.ts';
 import type { AppState, Place } from '../store/types.ts';
-import { type PaneId, SIDE_PANES, STRIP_PANES } from '../store/view/pane-choice.ts';
+import { LIST_PANES, type PaneId, SIDE_PANES } from '../store/view/pane-choice.ts';
 import type { FieldReader, FieldWriter } from './link-parts.ts';
 
 /** The `show` part of a link. The writers leave out whatever is in its initial state. */
@@ -112,7 +112,7 @@ function withPanes(place: Place, panes: LinkedPanes, page: AppState): Place {
  */
 function putEventBeforeLists(place: Place, page: AppState): Place {
   const { tabs, breakpoints, watches } = toPlaceUpdate(page, place);
-  const others = tabs.filter((name) => !STRIP_PANES.some((list) => list === name));
+  const others = tabs.filter((name) => !LIST_PANES.some((list) => list === name));
   const openList = tabs.find((name) => !others.includes(name));
   if (openList === undefined) return place;
 

@@ -58,7 +58,7 @@ function PaneContent({ id }: { readonly id: PaneId }) {
 }
 
 export function usePaneTitles(areShort = false): { readonly [P in PaneId]: string } {
-  const { shell, protocols, pictures, branches, scenePlayback } = useTexts();
+  const { shell, protocols, pictures, scenePlayback } = useTexts();
   const picture = useAppState(getSceneDiagram);
   const drawing = useAppState(getProtocolPanes)?.drawing;
   return {
@@ -66,9 +66,8 @@ export function usePaneTitles(areShort = false): { readonly [P in PaneId]: strin
     figure: scenePlayback.figure.title,
     'list-breakpoints': shell.breakpoints,
     'list-watches': shell.watches,
-    'list-whatIfs': branches.title,
     ...(useAppState(showsSmallProtocol) && { logs: protocols.processes, code: shell.event }),
-    ...(areShort && { spaceTime: shell.time, 'list-breakpoints': shell.breakpointsShort }),
+    ...(areShort && { spaceTime: shell.time }),
     picture: picture === 'none' ? '' : (areShort ? pictures.tabs : pictures.names)[picture],
     ...(drawing !== undefined && { picture: protocols.drawings[drawing] }),
   };
@@ -126,15 +125,35 @@ export function PaneRegion({ slot, isMain = false, content, note }: RegionProps)
   );
 }
 
+const MoreTabs = lazyComponent(
+  () => import('./more-tabs.tsx'),
+  'menu',
+  () => null,
+);
+
+/** Of more tabs than this, a small screen shows one fewer, and *More*. */
+const MAX_BOTTOM_TABS = 4;
+
 export function PaneTabs({ slot: { panes, active }, isMain = false }: SlotProps) {
+  const { views } = useTexts().shell;
   const titles = usePaneTitles(isMain);
-  return (
+  const longTitles = usePaneTitles();
+  const folded = isMain && panes.length > MAX_BOTTOM_TABS ? panes.slice(MAX_BOTTOM_TABS - 1) : [];
+  const tabs = (
     <TabList
-      label={useTexts().shell.views}
-      tabs={panes.map((id) => ({ id, title: titles[id] }))}
+      label={views}
+      tabs={panes.filter((id) => !folded.includes(id)).map((id) => ({ id, title: titles[id] }))}
       active={active}
       controls={`view-${panes[0]}`}
       onSelect={bringTabToFront}
     />
+  );
+  if (folded.length === 0) return tabs;
+
+  return (
+    <div className="tab-list">
+      {tabs}
+      <MoreTabs panes={folded} active={active} shortTitle={titles[active]} titles={longTitles} />
+    </div>
   );
 }

@@ -26,7 +26,7 @@ export function getCurrentBranch({ branches, branchId }: Pick<RunDocument, 'bran
 }
 
 /** Returns the current branch, its parent and so on. The last one has no parent. */
-export function listLineage(state: RunState): readonly Branch[] {
+export function listLineage(state: Pick<RunDocument, 'branches' | 'branchId'>): readonly Branch[] {
   const lineage = [getCurrentBranch(state)];
   // A branch is listed after its parent.
   for (const branch of state.branches.toReversed()) if (branch.id === lineage.at(-1)?.parent) lineage.push(branch);

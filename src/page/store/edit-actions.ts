@@ -2,6 +2,8 @@ import { isDeepEqual } from '#base/deep-equal.ts';
 import { usToMs } from '#base/time.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
 import { getStops } from '#scenario/types.ts';
+import { nameWhatIf } from '#texts/describe/what-if-name.ts';
+import { getHostNamer } from '#texts/host-namer.ts';
 import { getTexts } from '#texts/index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { toDistinctName } from './branches/branch-names.ts';
@@ -172,6 +174,7 @@ function applyAtCursor(
   const { action } = getRunRules(state);
 
   const options = {
+    name: nameWhatIf(actions, partOf, { texts: getTexts(state.language), name: getHostNamer(now.scenario) }),
     repeat,
     partOf,
     isInsertion: repeat === undefined && now.cursor === state.insertionPoint,
@@ -179,7 +182,7 @@ function applyAtCursor(
     mayJoin: (action === 'join' && !isRunUnderDiscussion(state)) || action === 'move',
   };
   const cursor = isSceneDraft(state) ? moveBehindTimedStop(state, now.cursor) : now.cursor;
-  const edited = applyActionsAtCursor({ ...now, cursor }, actions, getShellTexts(store.getState()).branchName, options);
+  const edited = applyActionsAtCursor({ ...now, cursor }, actions, options);
   editDocument(store, withEditedScene(store.getState(), edited), 'push');
 }
 

@@ -15,7 +15,7 @@ import type { Texts } from '#texts/texts.ts';
 import type { HostNamer } from '#texts/types.ts';
 import { isEditable } from '#timeline/editing/move.ts';
 import { Button } from '../controls/button.tsx';
-import { openWhatIfs } from '../layout/panes.ts';
+import { openPane } from '../layout/panes.ts';
 import { getCurrentBranch, hasStops, isSceneDraft } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
 import { useHostNamer, useTexts } from '../store/texts.ts';
@@ -202,7 +202,7 @@ export default function Pins({ pins, span, width }: Props) {
         aria-expanded={isFanned}
         onFocus={() => setFocusedId(null)}
         onClick={() => {
-          if (members.length > MAX_FANNED_PINS) openWhatIfs();
+          if (members.length > MAX_FANNED_PINS) openPane('story');
           else setFannedId(isFanned ? null : first.id);
         }}
       >

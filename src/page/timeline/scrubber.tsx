@@ -301,7 +301,8 @@ function Terms({ run, endUs, span, width, xOf, noteXs }: TermsProps) {
 
     const pattern = getTermPatternFill(term);
     // A label stands on the filled part if it fits there, and never across an edge of that part.
-    const labels = [cluster.term(term), String(term)];
+    // A bare number would pass for that of a note.
+    const labels = noteXs.length > 0 ? [cluster.term(term)] : [cluster.term(term), String(term)];
     const filledEnd = filled.x + filled.width;
     const label =
       placeTermLabel(labels, filled.x, filledEnd, obstacles) ??

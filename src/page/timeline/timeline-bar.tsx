@@ -9,7 +9,7 @@ import { useDisplayedStep } from '../hooks/displayed-step.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { isLargeScreen } from '../layout/viewport.ts';
 import { BackButton, NextButton } from '../reader/reader-buttons.tsx';
-import { getCurrentBranch } from '../store/current-run.ts';
+import { getCurrentBranch, isShownToOthers } from '../store/current-run.ts';
 import { useAppState } from '../store/hooks.ts';
 import { subscribeFrame } from '../store/playback/frame.ts';
 import { formatPlaybackSpeed, getFixedSpeed } from '../store/playback/playback-speed.ts';
@@ -17,6 +17,7 @@ import { findVisibleStep } from '../store/playback/stepping.ts';
 import { countScriptLines, getReachedLine } from '../store/script/script.ts';
 import { appStore } from '../store/store.ts';
 import { useTextContext, useTexts } from '../store/texts.ts';
+import { openDialog } from '../store/view/open-dialog.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubber.tsx';
 
@@ -32,7 +33,7 @@ export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
   const atStart = useAppState((state) => state.cursor.step === 0 && !state.playing) && !hasStops;
   const { hasLowTimeline, isReader, screen } = useLayout();
 
-  // A laptop has Back and Next below its column of notes.
+  // A laptop has Back and Next below the story.
   if (isReader && !isLargeScreen(screen))
     return (
       <section className="transport transport-reader" aria-label={transport.region}>
@@ -120,6 +121,24 @@ function SpeedButton() {
   );
 }
 
+/** Names the run or its position, and opens the list of all runs. */
+function RunsButton({ title }: { readonly title: string }) {
+  const { branches } = useTexts();
+
+  return (
+    <Button
+      className="transport-runs"
+      aria-haspopup="dialog"
+      aria-label={branches.choose(title)}
+      title={title}
+      onClick={() => openDialog({ kind: 'branches' })}
+    >
+      <b>{title}</b>
+      <Icon name="up" size={14} />
+    </Button>
+  );
+}
+
 function Position({ plan }: { readonly plan: SceneProgress | null }) {
   const { transport, actionBar } = useTexts();
   const linePosition = useAppState((state) => {
@@ -132,6 +151,7 @@ function Position({ plan }: { readonly plan: SceneProgress | null }) {
   // Re-render as a long-running task progresses, so that the event count includes the steps that it simulates.
   useAppState((state) => state.progress);
   const { name, parent } = useAppState(getCurrentBranch);
+  const hasOtherRuns = useAppState((state) => state.branches.length > 1 && !isShownToOthers(state));
   const context = useTextContext();
   const { script } = context.name;
   const line = script?.findLine(step) ?? null;
@@ -151,11 +171,15 @@ function Position({ plan }: { readonly plan: SceneProgress | null }) {
     });
   }, []);
 
-  const runTitle = parent === null ? linePosition : name;
+  const runTitle = parent === null ? (linePosition ?? (hasOtherRuns ? name : null)) : name;
   const title = plan?.isLeft === false ? transport.stop(plan.passed, plan.stops.length, plan.isAtStop) : runTitle;
   return (
     <div className="transport-position">
-      <b>{title ?? transport.eventOf(step, lastStep)}</b>
+      {hasOtherRuns && title !== null ? (
+        <RunsButton title={title} />
+      ) : (
+        <b>{title ?? transport.eventOf(step, lastStep)}</b>
+      )}
       {isScripted && (
         <div className="transport-time">
           {title === null && line !== null ? formatScriptLine(line, context) : '\u00a0'}

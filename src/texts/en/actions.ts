@@ -102,3 +102,25 @@ export const actionGroups = {
   crashAndRestartAll: 'crash and restart all servers',
   bothWays: { cut: 'cut {from} ↔ {to}', heal: 'restore {from} ↔ {to}', setLink: 'change the connection {from} ↔ {to}' },
 } as const;
+
+/** The names of what-ifs that start with one of the common actions, or with none. */
+export const whatIfNames = {
+  crash: 'if {servers} {count:crashes|crash}',
+  restart: 'if {servers} {count:restarts|restart}',
+  pause: 'if {servers} {count:freezes|freeze}',
+  resume: 'if {servers} {count:unfreezes|unfreeze}',
+  wipe: 'if {servers} {count:is|are} wiped',
+  cutOff: 'if {servers} {count:is|are} cut off',
+  partition: 'if the network splits',
+  cut: 'if {from} cannot reach {to}',
+  heal: 'if {from} can reach {to} again',
+  healAll: 'if the network heals',
+  drop: 'if a message from {from} to {to} is lost',
+  hold: 'if a message from {from} to {to} is held',
+  delay: 'if a message from {from} to {to} is late',
+  fireTimer: 'if {server}’s timer runs out',
+  command: 'if {client} sends {operation}',
+  elect: 'if {server} leads',
+  replicate: 'if {server} copies its log',
+  playsOn: 'if the run goes on',
+} as const;

@@ -1,14 +1,17 @@
 /** Texts for the what-ifs and their comparison. */
 export const branches = {
-  title: 'What-ifs',
+  title: 'Runs',
+  choose: (name: string) => `${name}: choose another run`,
+  remarksRegion: 'Notes and what-ifs',
   about: 'Changing the past starts a what-if. The original run is kept.',
-  name: (name: string) => `Name of ${name}`,
-  switchTo: 'Show',
+  name: 'Name of the run',
+  rename: 'Rename',
+  renameName: (name: string) => `Rename ${name}`,
   switchToName: (name: string) => `Show ${name}`,
-  current: 'shown',
-  root: 'from the start',
+  current: 'On screen',
+  root: 'From the start',
   fork: (parent: string, step: number) =>
-    step === 0 ? `a variant of ${parent}` : `branches from ${parent} after event ${step}`,
+    step === 0 ? `A variant of “${parent}”` : `Leaves “${parent}” after event ${step}`,
   compare: 'Side by side',
   compareName: (name: string) => `Side by side with ${name}`,
   remove: 'Delete',

@@ -79,7 +79,7 @@ export const menus = {
   work: 'Your work',
   share: 'Share or save…',
   picture: 'Save a picture or recording…',
-  branches: 'All what-ifs…',
+  branches: 'All runs and what-ifs…',
   choose: 'Choose the next event…',
   breakpoints: 'Breakpoints…',
   lightCones: 'Highlight the causes and effects of this event',

@@ -10,10 +10,11 @@ export const reader = {
   position: (number: number, count: number) => `${number} of ${count}`,
   headings: {
     sender: (position: string) => `Sender’s note ${position}`,
+    reply: (position: string) => `Reply: note ${position}`,
     earlier: (position: string) => `Earlier note ${position}`,
     own: (position: string) => `Your note ${position}`,
   },
-  groups: { sender: 'From the sender', earlier: 'Earlier in the conversation', own: 'From you' },
+  onRun: (name: string) => `run “${name}”`,
   before: 'Before this: ',
   since: (number: number) => `Since note ${number}: `,
   changed: (changes: string) => `The run was changed. ${changes}`,

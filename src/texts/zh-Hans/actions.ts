@@ -81,3 +81,24 @@ export const actionGroups = {
   crashAndRestartAll: '使所有服务器崩溃并重启',
   bothWays: { cut: '切断 {from} ↔ {to}', heal: '修复 {from} ↔ {to}', setLink: '更改链路 {from} ↔ {to}' },
 } as const;
+
+export const whatIfNames = {
+  crash: '假如 {servers} 崩溃',
+  restart: '假如 {servers} 重启',
+  pause: '假如 {servers} 暂停',
+  resume: '假如 {servers} 恢复运行',
+  wipe: '假如 {servers} 的磁盘被清空',
+  cutOff: '假如 {servers} 被隔离',
+  partition: '假如网络分区',
+  cut: '假如 {from} 连不上 {to}',
+  heal: '假如 {from} 又能连上 {to}',
+  healAll: '假如网络恢复',
+  drop: '假如 {from} 发给 {to} 的一条消息丢失',
+  hold: '假如 {from} 发给 {to} 的一条消息被扣住',
+  delay: '假如 {from} 发给 {to} 的一条消息迟到',
+  fireTimer: '假如 {server} 的定时器到期',
+  command: '假如 {client} 发送 {operation}',
+  elect: '假如 {server} 当选',
+  replicate: '假如 {server} 复制它的日志',
+  playsOn: '假如继续运行',
+} as const;

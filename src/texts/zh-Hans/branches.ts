@@ -3,14 +3,17 @@ import type { Texts } from '../texts.ts';
 
 /** The tree of what-ifs, what was done in each, and two of them side by side. */
 export const branches: Texts['branches'] = {
-  title: '假设',
+  title: '所有运行',
+  choose: (name) => `${name}：选择另一次运行`,
+  remarksRegion: '留言和假设',
   about: '在过去做的操作会开出一个假设，原来的未来仍然保留。',
-  name: (name) => normalizeCjkSpacing(`假设${name}的名字`),
-  switchTo: '显示',
+  name: '运行的名字',
+  rename: '重命名',
+  renameName: (name) => normalizeCjkSpacing(`重命名${name}`),
   switchToName: (name) => normalizeCjkSpacing(`显示${name}`),
   current: '正在显示',
   root: '从头开始',
-  fork: (parent, step) => normalizeCjkSpacing(step === 0 ? `${parent}的变体` : `在事件 ${step} 之后离开${parent}`),
+  fork: (parent, step) => normalizeCjkSpacing(step === 0 ? `“${parent}”的变体` : `在事件 ${step} 之后离开“${parent}”`),
   compare: '并排',
   compareName: (name) => normalizeCjkSpacing(`与${name}并排`),
   remove: '删除',

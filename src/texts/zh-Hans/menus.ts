@@ -77,7 +77,7 @@ export const menus: Texts['menus'] = {
   settingsButton: '设置',
   share: '分享或保存…',
   picture: '保存图片或录像…',
-  branches: '全部假设…',
+  branches: '所有运行和假设…',
   breakpoints: '断点…',
   searchEvents: '搜索事件…',
   watches: '监视…',

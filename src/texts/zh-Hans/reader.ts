@@ -11,10 +11,11 @@ export const reader: Texts['reader'] = {
   position: (number, count) => `${number}（共 ${count} 条）`,
   headings: {
     sender: (position) => `发送者的留言 ${position}`,
+    reply: (position) => `回复：留言 ${position}`,
     earlier: (position) => `较早的留言 ${position}`,
     own: (position) => `您的留言 ${position}`,
   },
-  groups: { sender: '来自发送者', earlier: '之前的对话', own: '您写的' },
+  onRun: (name) => `运行“${name}”`,
   before: '在此之前：',
   since: (number) => `第 ${number} 条留言之后：`,
   changed: (changes) => `这次运行有改动。${changes}`,

@@ -85,7 +85,6 @@ async function startWhatIf(page: Page, { kind }: Ingredients): Promise<void> {
 async function openDebugger(page: Page, { tab, list }: NonNullable<Ingredients['debugger']>): Promise<void> {
   await press(page, 'p');
   if (tab === 'spaceTime') await runCommand(page, en.actionBar.showPanel(en.shell.spaceTime));
-  if (tab === 'whatIfs') await runCommand(page, en.menus.branches);
   if (tab === 'code') await press(page, 's');
   // A small protocol has nothing to watch.
   if (list === null || (await page.locator('[data-small-protocol]').count()) > 0) return;

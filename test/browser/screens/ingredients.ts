@@ -61,7 +61,7 @@ export interface Ingredients {
   /** Whether the user crashes or restarts a server in the past. */
   readonly hasWhatIf: boolean;
   readonly debugger: {
-    readonly tab: 'story' | 'code' | 'spaceTime' | 'whatIfs';
+    readonly tab: 'story' | 'code' | 'spaceTime';
     readonly list: 'breakpoints' | 'watches' | null;
   } | null;
   /** If set, all of the above is done by a sender, and the screen is that of their link. */
@@ -178,7 +178,7 @@ export function drawIngredients(seed: number): Ingredients {
     scene: `#/scene/${dice.pick(LIBRARY).id}?stop=1`,
     script: drawScript(dice),
   };
-  const tab = dice.pick(['story', 'story', 'code', 'spaceTime', 'whatIfs'] as const);
+  const tab = dice.pick(['story', 'story', 'code', 'spaceTime', 'story'] as const);
   const list = dice.pick([null, null, 'breakpoints', 'watches'] as const);
 
   // Requests have a stream of their own, so that a seed draws the same of everything else with or without them.

@@ -29,6 +29,13 @@ async function checkTabs(page: Page, screen: Screen, size: Size): Promise<void> 
     await page.getByRole('tab').getByText(tab, { exact: true }).click();
     expectNoFaults(auditScreen(await measure(page)), screen, `the tab ${tab} on ${size}`);
   }
+
+  const folded = page.locator('.more-tabs + .popover-menu > button');
+  for (const tab of await folded.allTextContents()) {
+    await page.locator('.more-tabs').click();
+    await folded.getByText(tab, { exact: true }).click();
+    expectNoFaults(auditScreen(await measure(page)), screen, `the tab ${tab} on ${size}`);
+  }
 }
 
 async function checkSize(page: Page, name: string, screen: Screen, size: Size): Promise<Measurements> {

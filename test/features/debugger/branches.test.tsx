@@ -31,11 +31,17 @@ it('puts another branch beside the current one', async () => {
   expect(app()).toMatchObject({ branchId: 2, besideId: 1 });
 });
 
-it('renames a branch, shows another one and deletes it', async () => {
+it('shows another branch and closes', async () => {
   const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
   await userEvent.click(within(dialog).getByRole('button', { name: en.branches.switchToName(en.shell.mainBranch) }));
   expect(getCurrentBranch(app()).name).toBe('original');
-  expect(within(dialog).getByRole('textbox', { name: en.branches.name('original') })).toHaveFocus();
+  expect(app().dialog).toBeNull();
+});
+
+it('deletes a branch, and keeps the focus in the list', async () => {
+  app().switchBranch(1);
+  const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
   await userEvent.click(within(dialog).getByRole('button', { name: en.branches.removeName('without: crash S2') }));
   expect(app().branches.map(({ name }) => name)).toEqual(['original']);
+  expect(within(dialog).getByRole('button', { name: en.branches.switchToName('original') })).toHaveFocus();
 });

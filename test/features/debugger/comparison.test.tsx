@@ -3,7 +3,6 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import ComparisonView from '#features/debugger/what-ifs/comparison-view.tsx';
-import WhatIfsPane from '#features/debugger/what-ifs/what-ifs-pane.tsx';
 import { openText } from '#languages/script/page/editing.ts';
 import { getDraft } from '#languages/script/page/script-drafts.ts';
 import { withScriptVersion } from '#languages/script/page/versions.ts';
@@ -207,7 +206,8 @@ describe('a link', () => {
 
   it.each([
     [['logs', 'spaceTime', 'events', 'details'], null, 'story'],
-    [['details', 'list-whatIfs', 'events', 'logs', 'spaceTime'], 'lists', 'list-whatIfs'],
+    [['details', 'list-whatIfs', 'events', 'logs', 'spaceTime'], 'lists', 'code'],
+    [['list-whatIfs'], null, 'story'],
     [['list-events', 'events', 'list-watches'], 'servers', 'story'],
     [['logs', 'spaceTime', 'events', 'details'], 'time', 'spaceTime'],
     [['spaceTime', 'logs', 'events', 'details'], 'event', 'code'],
@@ -222,19 +222,19 @@ describe('a link', () => {
   });
 
   it('carries the panes', async () => {
-    act(() => openPane('list-whatIfs'));
+    act(() => openPane('spaceTime'));
     const { panes, tabs } = app();
     await reopen(await buildLinkHash());
     expect(app()).toMatchObject({ panes, tabs });
   });
 });
 
-it('shows a comparison that is hidden behind the list of what-ifs', async () => {
+it('shows a comparison that is hidden behind another tab', async () => {
   shrink();
   compareWith(1);
-  openPane('list-whatIfs');
-  render(<WhatIfsPane />);
-  expect(screen.getByText('a variant of original')).toBeInTheDocument();
+  openPane('code');
+  await renderDialog({ kind: 'branches' }, en.branches.title);
+  expect(screen.getByText(/A variant of “original”/)).toBeInTheDocument();
   await userEvent.click(screen.getByRole('button', { name: en.branches.compareName('original') }));
   expect(getLayout(app())).toMatchObject({ isComparison: true, tabs: { active: 'story' } });
 });

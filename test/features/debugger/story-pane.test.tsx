@@ -104,11 +104,13 @@ it('finds refused votes by the story’s word for them', async () => {
   await expect.poll(() => document.querySelector('.story-lines')?.textContent).toContain(refusal);
 });
 
-it('names a what-if once', () => {
+it('hangs a what-if from the row at which it forks, and shows it on a click', async () => {
   openDefaultRun(RUN, 200);
   act(() => app().applyActions({ do: 'crash', server: 2 }));
+  act(() => app().switchBranch(1));
   show();
-  expect(document.querySelector('.story-context')?.textContent.match(/what.if/gi)).toHaveLength(1);
+  await press(en.branches.switchToName('if S2 crashes'));
+  expect(app().branchId).toBe(2);
 });
 
 it('draws the rows of the future paler', () => {
@@ -211,7 +213,7 @@ describe('the story of a short run', () => {
       `${fillTemplate(en.story.clients.sends, { client: 'C1', command: 'k=4', server: 'S1' })} ${fillTemplate(en.story.logs.appends, { who: 'S1', entries: 'k=4' })}`,
     ]);
     expect(doings()).toEqual(['crash', 'tell', 'crash', 'restart']);
-    await press(en.branches.compare);
+    await press(en.branches.compareName(en.shell.mainBranch));
     expect(app().besideId).toBe(1);
   });
 

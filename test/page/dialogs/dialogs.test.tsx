@@ -225,8 +225,8 @@ it('lists branches, renames them and goes back to the old future', async () => {
   doNow({ do: 'crash', server: 1 });
   const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
   expect(dialog).toHaveTextContent(patternOf(en.branches.fork('original', ANY)));
-  const name = screen.getByRole('textbox', { name: en.branches.name('original') });
-  await userEvent.type(name, '!');
+  await userEvent.click(screen.getByRole('button', { name: en.branches.renameName('original') }));
+  await userEvent.keyboard('{End}!{Enter}');
   await userEvent.click(screen.getByRole('button', { name: en.branches.switchToName('original!') }));
   expect(app().branchId).toBe(1);
   expect(world().hosts[0]?.up).toBe(true);

@@ -67,7 +67,8 @@ const frame = (...panels: string[]): Given => ({
 const opened = (...sidePanes: PaneId[]): Given => ({ panes: { isDebuggerOpen: false, sidePanes }, tabs: sidePanes });
 
 const ALL_TABS = '*cluster/logs/story/spaceTime/details/code';
-const DEBUGGER_TABS = 'story/code/spaceTime/list-breakpoints/list-watches/list-whatIfs';
+const DEBUGGER_TABS = 'story/code/spaceTime/list-breakpoints/list-watches';
+const LOW_DEBUGGER_TABS = 'story/code/logs/spaceTime/list-breakpoints/list-watches';
 
 /** A case, and its slots on a laptop of any width, on a phone, and on a phone in landscape. */
 const CASES: readonly (readonly [string, Given, desktop: string, phone: string, sideways: string])[] = [
@@ -137,16 +138,16 @@ const CASES: readonly (readonly [string, Given, desktop: string, phone: string, 
   [
     'the debugger',
     DEBUGGER,
-    'debugger: *story/code/spaceTime/list-whatIfs | cluster | logs',
+    'debugger: *story/code/spaceTime | cluster | logs',
     `*cluster/${DEBUGGER_TABS} | logs`,
-    `*cluster/logs/${DEBUGGER_TABS}`,
+    `*cluster/${LOW_DEBUGGER_TABS}`,
   ],
   [
     'the debugger in a low window',
     { ...DEBUGGER, isTall: false },
-    'debugger: *story/code/spaceTime/list-whatIfs | cluster | logs',
-    `*cluster/logs/${DEBUGGER_TABS}`,
-    `*cluster/logs/${DEBUGGER_TABS}`,
+    'debugger: *story/code/spaceTime | cluster | logs',
+    `*cluster/${LOW_DEBUGGER_TABS}`,
+    `*cluster/${LOW_DEBUGGER_TABS}`,
   ],
   [
     'a saved debugger on a first visit',
@@ -201,7 +202,7 @@ it.each<[string, Given, landscape: string, portrait: string]>([
 it("the debugger has a scene's diagram as a tab, and the code in front if it was left open", () => {
   const panes = { isDebuggerOpen: true, sidePanes: ['code'] } as const;
   expect(formatSlots(layOut('laptop', { ...DIAGRAM, panes }))).toBe(
-    'debugger: story/*code/spaceTime/list-whatIfs | cluster | *picture/logs',
+    'debugger: story/*code/spaceTime | cluster | *picture/logs',
   );
 });
 
@@ -304,4 +305,13 @@ it.each([
   ['phone', {}, null, 'headline'],
 ] as const)('places the side pane and the notices on a %s with %j', (screen, scene, side, notices) => {
   expect(layOut(screen, { scene })).toMatchObject({ side, notices });
+});
+
+it('lets the story give way to the picture between a script and Share, except on a wide screen', () => {
+  const view = { ...INITIAL_VIEW, isShareDocked: true };
+  const viewport = { isTall: true, isVeryTall: true, isSpacious: true, fitsThreePanes: true };
+  const getFrontTab = (screen: ScreenSize) =>
+    computeLayout(view, { ...SCENE, isScriptOpen: true }, { ...viewport, screen }).tabs?.active;
+
+  expect([getFrontTab('laptop'), getFrontTab('wide')]).toEqual(['cluster', 'story']);
 });

@@ -263,3 +263,74 @@ it('gives a file the title, and says so once the file has a script’s speaker n
   expect([name, JSON.parse(text)]).toMatchObject(['who-wins.raftlight.json', { title: 'Who wins' }]);
   expect(text).toContain('Whisper');
 });
+
+const readRemarks = () =>
+  [...document.querySelectorAll('.story-remarks > li')].map((remark) =>
+    [...remark.querySelectorAll('.story-fork span, .note-text')].map(({ textContent }) => textContent),
+  );
+
+/** Answers the second note with a what-if in which S5 crashes. */
+async function reply(): Promise<string> {
+  await receive((await explain()).link, 'laptop');
+  await press(reader.next);
+  act(() => performActions({ do: 'crash', server: 5 }));
+  writeNote('Now nobody leads.');
+  return copyLink();
+}
+
+it('hangs each note of a conversation on its row, or below the fork of its run, in Debug too', async () => {
+  await receive(await reply(), 'laptop');
+  const inWhatIf = [[NOTES[0]?.text], [NOTES[1]?.text], ['original', NOTES[2]?.text], ['Now nobody leads.']];
+  expect(readRemarks()).toEqual(inWhatIf);
+  expect(screen.getByRole('region', { name: share.notes.region })).toHaveTextContent(
+    'Reply: note 4 of 4 run “if S5 crashes”',
+  );
+
+  await press(topbar.debug);
+  expect(readRemarks()).toEqual(inWhatIf);
+
+  await press(en.branches.switchToName('original'));
+  expect(readRemarks()).toEqual([
+    [NOTES[0]?.text],
+    [NOTES[1]?.text],
+    ['if S5 crashes', 'Now nobody leads.'],
+    [NOTES[2]?.text],
+  ]);
+
+  await press(en.branches.compareName('if S5 crashes'));
+  expect(getLayout(app()).isComparison).toBe(true);
+});
+
+it('leads from a note in the story to its run and its moment', async () => {
+  const { moments } = await explain();
+  await receive(await reply(), 'laptop');
+  await press(/Where is x=8/);
+  expect([readNote(), stateHash(world())]).toEqual([NOTES[2]?.text, moments[2]]);
+});
+
+it('gives the terms no bare numbers beside those of the notes, and offers no folding of the table', async () => {
+  await receive((await explain()).link, 'phone');
+  const labels = [...document.querySelectorAll('.scrub-future text')].map(({ textContent }) => textContent);
+  expect(labels.filter((label) => !label.startsWith('term'))).toEqual([]);
+  expect(getLayout(app()).table.canFold).toBe(false);
+});
+
+it('gives a phone’s debugger three tabs, and the others under More', async () => {
+  await receive((await explain()).link, 'phone');
+  await press(topbar.debug);
+  expect(screen.getAllByRole('tab').map(({ textContent }) => textContent)).toEqual(['Cluster', 'Story', 'Code']);
+
+  fireEvent.click(screen.getByText(en.shell.watches));
+  await settle();
+  expect(getLayout(app()).main.active).toBe('list-watches');
+  expect(document.querySelector('.more-tabs')).toHaveTextContent(en.shell.watches);
+});
+
+it('focuses the field of the list that a click opens', async () => {
+  await receive((await explain()).link, 'laptop');
+  await press(topbar.debug);
+  await press(en.shell.breakpoints);
+  expect(screen.getByRole('region', { name: en.shell.breakpoints })).toContainElement(
+    document.activeElement as HTMLElement,
+  );
+});

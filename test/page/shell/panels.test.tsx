@@ -171,6 +171,6 @@ it('has Event in place of Code, and no watches, for a small protocol', async () 
   render(<LivePicture />);
 
   const tabs = await screen.findAllByRole('tab');
-  expect(tabs.map((tab) => tab.textContent)).toEqual([story, en.shell.event, spaceTime, en.branches.title]);
+  expect(tabs.map((tab) => tab.textContent)).toEqual([story, en.shell.event, spaceTime]);
   expect(screen.queryByRole('button', { name: en.shell.watches })).toBeNull();
 });

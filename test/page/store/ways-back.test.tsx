@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { stateHash } from '#engine/cluster/encode.ts';
 import { openOwnWork } from '#features/build-raft/state/session.ts';
-import WhatIfsPane from '#features/debugger/what-ifs/what-ifs-pane.tsx';
+import BranchesDialog from '#features/debugger/what-ifs/branches-dialog.tsx';
 import { changeRule, closeEditor, setSource } from '#features/rules/state/editor.ts';
 import { listPageCommands } from '#page/commands/page-commands.ts';
 import WorkDialog from '#page/dialogs/work-dialog.tsx';
@@ -299,22 +299,51 @@ describe('the names of what-ifs', () => {
   it('stay distinct after one has been deleted', () => {
     app().removeBranch(2);
     addWhatIf();
-    expect(listNames()).toEqual(['original', 'what if 2', 'what if 3']);
+    expect(listNames()).toEqual(['original', 'if S1 crashes (2)', 'if S1 crashes']);
   });
 
   it('are never empty or taken, whatever the user types', async () => {
-    render(<WhatIfsPane />);
-    const field = screen.getByRole('textbox', { name: en.branches.name('what if 2') });
-    await userEvent.clear(field);
-    await userEvent.tab();
-    expect(field).toHaveValue('what if 2');
+    render(<BranchesDialog />);
+    const rename = () =>
+      userEvent.click(screen.getByRole('button', { name: en.branches.renameName('if S1 crashes (2)') }));
+    await rename();
+    await userEvent.keyboard('{Backspace}{Enter}');
+    expect(listNames()).toEqual(['original', 'if S1 crashes', 'if S1 crashes (2)']);
+    expect(screen.queryByRole('textbox')).toBeNull();
 
-    await userEvent.clear(field);
-    await userEvent.type(field, 'what if 1');
-    await userEvent.tab();
-    expect(listNames()).toEqual(['original', 'what if 1', 'what if 1 (2)']);
+    await rename();
+    await userEvent.keyboard('original{Enter}');
+    expect(listNames()).toEqual(['original', 'if S1 crashes', 'original (2)']);
 
     act(() => app().undo());
-    expect(field).toHaveValue('what if 2');
+    expect(listNames()).toEqual(['original', 'if S1 crashes', 'if S1 crashes (2)']);
+  });
+
+  it.each([
+    [[{ do: 'partition', groups: [[2], [1, 3, 4, 5]] }], 'if S2 is cut off'],
+    [
+      [
+        {
+          do: 'partition',
+          groups: [
+            [1, 3, 4],
+            [2, 5],
+          ],
+        },
+      ],
+      'if S2 and S5 are cut off',
+    ],
+    [[{ do: 'partition', groups: [[1], [2], [3, 4, 5]] }], 'if the network splits'],
+    [
+      [
+        { do: 'crash', server: 2 },
+        { do: 'crash', server: 3 },
+      ],
+      'if S2 and S3 crash',
+    ],
+  ] as const)('say what %j does', (actions, name) => {
+    seekStep(5);
+    applyActions(...actions);
+    expect(listNames().at(-1)).toBe(name);
   });
 });

@@ -71,8 +71,8 @@ function Comparison({ pair }: { readonly pair: Pair }) {
 
   const [scroller, { width, height }] = useElementSize<HTMLDivElement>();
   const isBeside = width >= MIN_BESIDE_WIDTH;
-  // In the debugger's column, the table shows the logs.
-  const layOut = useLayout().column === 'debugger' ? computeGraphLayout : computeStoryLayout;
+  // In the debugger's column, the table shows the logs. On a phone, they would push the second run out of sight.
+  const layOut = useLayout().column === 'debugger' || !isBeside ? computeGraphLayout : computeStoryLayout;
   const { shared, rests, sharedLayout, restLayout } = useMemo(() => {
     const [common, ...others] = splitAtFirstDifference(first, second, differsAt);
     return {
@@ -98,9 +98,10 @@ function Comparison({ pair }: { readonly pair: Pair }) {
   }, [scroller, hasSize, differsAt]);
 
   // A later moment stays in sight, also when the sentence about the changes comes late and takes some of the height.
+  // With one run below the other, it would hide where they differ.
   useLayoutEffect(() => {
-    if (height > 0 && appStore.getState().cursor.step >= differsAt) scrollToCursor(scroller.current, false);
-  }, [scroller, height, differsAt]);
+    if (isBeside && height > 0 && appStore.getState().cursor.step >= differsAt) scrollToCursor(scroller.current, false);
+  }, [scroller, isBeside, height, differsAt]);
 
   const onOpen = (item: StoryItem): void => {
     if (item.kind === 'fold') setOpenFolds(new Set([...openFolds, Math.min(...listStepNumbers(item))]));

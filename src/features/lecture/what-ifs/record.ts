@@ -127,7 +127,7 @@ function* playToOutcome(state: AppState): Job<AppState> {
       played = { ...played, cursor: { step, atUs: currentTimeline(played).index.atUs(step) } };
     } else if (held !== undefined) {
       const deliver = { do: 'deliver', message: toMessageRef(held) } as const;
-      played = { ...played, ...applyActionsAtCursor(played, [deliver], String, { mayJoin: true }) };
+      played = { ...played, ...applyActionsAtCursor(played, [deliver], { mayJoin: true }) };
     } else return played;
     yield;
   }

@@ -10,7 +10,6 @@ import { findReceivedBranch, getCurrentBranch, getCurrentRun, type RunState } fr
 import { MAX_SYNC_SEEK_STEPS } from '../playback/look-ahead.ts';
 import { withStopsOrNone } from '../scene/stop-list.ts';
 import type { Branch, RunCursor, RunDocument } from '../types.ts';
-import { getNextBranchName } from './branch-names.ts';
 
 /** Returns the snapshot switched to another branch, at that branch's saved cursor. Null if nothing would change. */
 export function withCurrentBranch(snapshot: RunDocument, id: number): RunDocument | null {
@@ -55,6 +54,8 @@ function withBranchStops(scenario: Scenario, stops: readonly StopJson[] | undefi
 }
 
 export interface ActionOptions {
+  /** The name of the branch that the actions may start. A run that is never shown needs none. */
+  readonly name?: string;
   /** The steering command that the actions make up. */
   readonly partOf?: string | undefined;
   readonly repeat?: { readonly everyUs: number; readonly forUs: number } | undefined;
@@ -73,8 +74,7 @@ export interface ActionOptions {
 export function applyActionsAtCursor(
   snapshot: RunDocument,
   actions: readonly ClusterAction[],
-  getBranchName: (count: number) => string,
-  { repeat, partOf, isInsertion = false, keepsLaterActions = false, mayJoin = false }: ActionOptions = {},
+  { name = '', repeat, partOf, isInsertion = false, keepsLaterActions = false, mayJoin = false }: ActionOptions = {},
 ): RunDocument {
   const branch = getCurrentBranch(snapshot);
   const { timeline } = branch;
@@ -113,7 +113,6 @@ export function applyActionsAtCursor(
     return { ...snapshot, branches, cursor };
   }
 
-  const name = getNextBranchName(snapshot.branches, getBranchName);
   return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, []);
 }
 

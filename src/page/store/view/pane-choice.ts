@@ -1,8 +1,7 @@
 import { persistedValue } from '../persisted.ts';
 
 /** The lists at the foot of the debugger. On a phone they are tabs. */
-export const STRIP_PANES = ['list-breakpoints', 'list-watches'] as const;
-export const LIST_PANES = [...STRIP_PANES, 'list-whatIfs'] as const;
+export const LIST_PANES = ['list-breakpoints', 'list-watches'] as const;
 
 /**
  * What a region of the page can show. `picture` is the diagram that some scenes bring, and `figure` a stop's panels.

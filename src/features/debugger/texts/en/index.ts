@@ -230,7 +230,6 @@ const workbench = {
   openFold: 'Show these rows',
   earlier: 'Earlier',
   later: 'Later',
-  whatIf: (name: string) => `This run: ${name}`,
   about: (step: number) => `What led to event ${step}`,
   wholeStory: 'Show all rows',
   actHere: (server: string) => `Act on ${server} here`,

@@ -223,7 +223,6 @@ const workbench: (typeof english)['workbench'] = {
   openFold: '展开这些行',
   earlier: '更早',
   later: '更晚',
-  whatIf: (name) => `当前运行：${name}`,
   about: (step) => `事件 ${step} 的来由`,
   wholeStory: '显示所有行',
   actHere: (server) => `在这里操作 ${server}`,
