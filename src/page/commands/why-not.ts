@@ -68,7 +68,7 @@ export function listWhyNotQuestions(target: MenuTarget, context: CommandContext)
     case 'entry':
       return aboutEntry(target.index, target.term, context);
     case 'event':
-      return aboutEvent(target.step, target.i, context);
+      return aboutEvent(target.step, context);
     case 'cluster':
       return aboutCluster(context);
     case 'link':
@@ -174,13 +174,13 @@ function aboutEntry(index: number, term: number, context: CommandContext): Quest
   return options;
 }
 
-/** Offers a question for an event that refused a vote or pre-vote. It is answered for the state at the cursor. */
-function aboutEvent(step: number, i: number, { store, texts, name }: CommandContext): QuestionOption[] {
+/** Offers a question for a step that refused a vote or pre-vote. It is answered for the state at the cursor. */
+function aboutEvent(step: number, { store, texts, name }: CommandContext): QuestionOption[] {
   const timeline = currentTimeline(store);
-  const event = step <= timeline.steps ? timeline.eventsOf(step)[i] : undefined;
-  if (event === undefined || event.server === null) return [];
-  const candidate = refusedCandidate(event.fact);
-  if (candidate === null) return [];
+  const events = step <= timeline.steps ? timeline.eventsOf(step) : [];
+  const event = events.find(({ fact }) => refusedCandidate(fact) !== null);
+  const candidate = event === undefined ? null : refusedCandidate(event.fact);
+  if (event === undefined || event.server === null || candidate === null) return [];
   const label = texts.whyNot.questions.voteFor(name(candidate));
   return [option('whyVote', label, { kind: 'vote', voter: event.server, candidate })];
 }

@@ -7,11 +7,13 @@ import { CLIENT_ADDRESS_BASE } from '#engine/simulation/types.ts';
 import Inspector from '#features/debugger/inspector/inspector.tsx';
 import { openText } from '#languages/script/page/editing.ts';
 import { listCommands } from '#page/commands/commands.ts';
+import { listWhyNotQuestions } from '#page/commands/why-not.ts';
 import { closeWhyNotPanel } from '#page/layout/panes.ts';
 import { ContextMenu } from '#page/menus/context-menu.tsx';
 import { createCommandContext } from '#page/store/command.ts';
 import { scriptRuntimePort } from '#page/store/ports.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
+import type { Scenario } from '#scenario/types.ts';
 import { fillTemplate } from '#texts/template.ts';
 import { en } from '../../english.ts';
 import {
@@ -24,6 +26,7 @@ import {
   seekStep,
   seekToMs,
   select,
+  timeline,
   world,
 } from '../../page/page.tsx';
 import { ANY, consecutive, inOrder, patternOf, startingWith } from '../../text-patterns.ts';
@@ -187,6 +190,25 @@ it('shows what a client’s response is waiting for', async () => {
       ),
     ),
   ).toBe(true);
+});
+
+it('asks about the refused vote of an event in which a leader also steps down', () => {
+  const actions: NonNullable<Scenario['actions']> = [
+    { at: 1, do: 'fireTimer', server: 'S1', timer: 'election' },
+    { at: 100, do: 'partition', groups: [['S1', 'S2'], ['S3']] },
+    { at: 110, do: 'submit', client: 'C1', server: 'S1', command: 'set x 1' },
+    { at: 200, do: 'healAll' },
+    { at: 200, do: 'fireTimer', server: 'S3', timer: 'election' },
+  ];
+  openDefaultRun({ servers: 3, network: { latencyMs: 10 }, actions }, 230);
+  const steps = Array.from({ length: app().cursor.step }, (_, index) => timeline().eventsOf(index + 1));
+  const { step, i } = at(
+    steps.flat().filter(({ fact }) => fact.type === 'RoleChanged' && fact.from === 'leader'),
+    0,
+  );
+
+  const questions = listWhyNotQuestions({ kind: 'event', step, i }, createCommandContext(world(), app()));
+  expect(questions.map(({ question }) => question)).toEqual([{ kind: 'vote', voter: 1, candidate: 3 }]);
 });
 
 it('explains a refused vote where it was refused', async () => {
