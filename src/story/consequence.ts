@@ -32,6 +32,10 @@ export function sortViolations(violations: readonly Violation[]): Violation[] {
   return violations.toSorted((a, b) => getViolationConsequence(b) - getViolationConsequence(a));
 }
 
+export function findWorstViolation(violations: readonly Violation[], lastStep: number): Violation | undefined {
+  return sortViolations(violations.filter(({ step }) => step <= lastStep))[0];
+}
+
 /** Ranks an event of the trace. A step has at most one fault, so faults need no rank among its events. */
 export function getEventConsequence(event: Fact): number {
   switch (event.type) {

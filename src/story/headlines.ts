@@ -10,7 +10,7 @@ import { isQuietStep } from '#timeline/step-index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { findLeadingFact, getImportance, Importance } from './facts/importance.ts';
 import { getContentKey } from './facts/merge.ts';
-import { findMainFact } from './facts/row-facts.ts';
+import { findMainFact, findStepLead } from './facts/row-facts.ts';
 import { isIdleRepeat } from './facts/selection.ts';
 import { listPlainFacts, listStepFacts } from './facts/step-facts.ts';
 import type { StoryFact } from './facts/types.ts';
@@ -63,13 +63,18 @@ function listStepCandidates(step: StoryStep, row: StoryRow, timeline: Timeline):
   if (candidates.length > 0) return candidates;
 
   const mustBeTold = isWrongStep(step) || step.transit?.isByUser === true;
-  const fact = mustBeTold ? (facts.at(-1) ?? listPlainFacts(step)[0]) : routine;
+  const fact = mustBeTold
+    ? (findStepLead(timeline, step.step, row) ?? facts.at(-1) ?? listPlainFacts(step)[0])
+    : routine;
   return fact === undefined ? [] : [{ fact, row, urgency: mustBeTold ? 'outcome' : 'routine' }];
 }
 
 /** Returns the step-down that a weightier fact of the same step stands for. */
-export function findStepDown(fact: StoryFact, timeline: Timeline): StoryFact | undefined {
-  return listStepFacts(fact.steps[0], timeline).find((other) => other.kind === 'stepsDown' && other !== fact);
+export function findStepDown(
+  fact: StoryFact,
+  timeline: Timeline,
+): Extract<StoryFact, { kind: 'stepsDown' }> | undefined {
+  return listStepFacts(fact.steps[0], timeline).find((other) => other.kind === 'stepsDown');
 }
 
 function isRoutineHeadline(fact: StoryFact): boolean {

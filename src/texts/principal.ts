@@ -4,10 +4,9 @@ import { getEventConsequence } from '#story/consequence.ts';
 /** Decides among events of equal consequence. Unlisted types come last, in trace order. */
 const EVENT_PRIORITY: readonly FactType[] = [
   'Did',
+  'DiskWiped',
   'EditedByHand',
   'EditRefused',
-  'SnapshotInstalled',
-  'LogTruncated',
   'VoteDecided',
   'PreVoteDecided',
   'CommitDecided',
@@ -27,8 +26,6 @@ const EVENT_PRIORITY: readonly FactType[] = [
   'SessionMissed',
   'SessionAsked',
   'CopyFound',
-  'CommandExpired',
-  'CopyFiltered',
   'SessionExpired',
   'SessionOpened',
   'CommandRefused',
@@ -66,9 +63,10 @@ const EVENT_PRIORITY: readonly FactType[] = [
   'TermChanged',
 ];
 
-/** What a leader also looks into whenever its log grows. */
+/** What a server also looks into whenever its log grows. */
 function isSideIssue(fact: Fact): boolean {
-  return (fact.type === 'CommitDecided' && fact.from === fact.to) || fact.type === 'SnapshotSendingStarted';
+  if (fact.type === 'CommitDecided') return fact.from === fact.to || fact.decision.rule === 'followerCommitRule';
+  return fact.type === 'SnapshotSendingStarted';
 }
 
 function getRank({ fact }: TraceEvent, appends: boolean): number {

@@ -27,7 +27,7 @@ test('the lost write and the stale read of docs/guides/debugging.md', { tag: '@r
   await expect(page.getByRole('button', { name: quotedInDoc('All 4') })).toBeVisible();
   await page.getByRole('button', { name: /sent x=8/ }).click();
   await expect(page.getByRole('dialog')).toContainText(quotedInDoc('2 of 5 servers'));
-  await expect(page.getByRole('button', { name: quotedInDoc('Share these 5 steps') })).toBeVisible();
+  await expect(page.getByRole('button', { name: quotedInDoc('Share these 6 steps') })).toBeVisible();
   await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: /sent “get x”.*stale/ }).click();
@@ -55,7 +55,7 @@ test('the bug hunt in docs/guides/debugging.md works as documented', { tag: '@re
   await page.getByLabel(quotedInDoc(en.listing.search)).fill(quotedInDoc('wins the election'));
   await page.locator('[data-row="count.win"] .code-margin').click();
   await click(en.listing.nextHit);
-  await expect(page.locator('.event-card')).toContainText(quotedInDoc('S2 becomes the leader'));
+  await expect(page.locator('.event-card')).toContainText(quotedInDoc('S2 wins'));
 
   await click(en.actionBar.script);
   const editor = page.getByRole('textbox', { name: en.actionBar.script });

@@ -94,7 +94,7 @@ function listOutcomes(events: readonly TraceLine[]): (readonly [step: number, wo
     const { type, step, server, from, to, term } = event;
     if (type === 'RoleChanged' && from === 'leader') return [[step, new RegExp(`${server}.* steps? down`)]];
     // The same entry is erased on two servers, and told once.
-    if (event === events.find((other) => other.type === 'LogTruncated')) return [[step, /overwritten|erased/]];
+    if (event === events.find((other) => other.type === 'LogTruncated')) return [[step, /replaces|erases/]];
     const role = events.findLast(
       (other) => other.server === server && other.step <= step && ['RoleChanged', 'Crashed'].includes(other.type),
     )?.['to'];
@@ -154,7 +154,7 @@ for (const seed of SEEDS) {
     await demonstrate(sendTo(patternOf(en.leadership.leaders.followed, { server: /(S\d)/, term: /\d+/ })), /commits /);
     await demonstrate(
       () => press(en.actionBar.healShort),
-      anyOf(en.story.headlines.neverCommitted, en.story.elections.stepsDown.other),
+      anyOf(patternOf(en.story.logs.erasedUncommitted), patternOf(en.story.elections.stepsDown.newerTerm)),
     );
 
     const step = await getCursorStep(page);

@@ -433,7 +433,7 @@ test('a stale read is debugged in the language of its script', async ({ page, br
   await page.keyboard.press('ControlOrMeta+z');
   await expectScript(stale);
 
-  const partition = locateMark(page, 'The network is split: A | B, C');
+  const partition = locateMark(page, 'The network splits: A | B, C');
   // Hovering may scroll the mark out from under the lanes' names, so it comes before the measurement.
   await partition.hover();
   const election = await locateRow(page, 'B wins term 2.').boundingBox();

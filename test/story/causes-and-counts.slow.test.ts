@@ -21,7 +21,7 @@ function readCard(seed: number, step: number): string {
   const timeline = playDebuggedRun(seed);
   const event = pickPrincipalEvent(timeline.eventsOf(step));
   if (event === null) throw new Error(`no event ${step}`);
-  const { reason, background } = describeReason(timeline, event, false, { name, texts: en });
+  const { reason, background } = describeReason(timeline, event, { name, texts: en });
   return `${reason} ${background}`;
 }
 
@@ -92,7 +92,7 @@ describe('a row', () => {
 describe('a card', () => {
   it('calls no check an assumption', () => {
     expect(readCard(70001, 289)).toContain('finds no conflict');
-    expect(readCard(70016, 83)).toContain('its request covers the log up to index 2');
+    expect(readCard(70016, 52)).toContain('its request covers the log up to index 1');
   });
 
   it('does not take the rejection of an old term’s request for proof that the logs differ', () => {

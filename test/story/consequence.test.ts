@@ -15,6 +15,7 @@ import { formatTranscript } from '#texts/describe/story/transcript.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { en } from '../english.ts';
+import { runTimeline } from '../run-timeline.ts';
 import { playLink } from './link-runs.ts';
 
 const RUNS = {
@@ -22,6 +23,8 @@ const RUNS = {
     'servers=4&clients=2&seed=1902&membership=joint&preVote=on&noOpOnElection=on&do=set-x-1@500ms,remove-server-S4@600ms,cut-off-leader@615ms,set-x-2-by-C2@620ms,heal@1300ms,get-x@1500ms',
   lossy:
     'servers=3&clients=3&seed=1903&preset=dissertation&loss=15&do=add-x-1@500ms,add-x-2-by-C2@510ms,get-x-at-S2-by-C3@700ms,crash-leader@720ms,add-x-3@1100ms',
+  lease:
+    'servers=5&clients=2&seed=1904&reads=lease&stickiness=on&checkQuorum=on&noOpOnElection=on&do=set-x-1@500ms,cut-off-leader@600ms,get-x@610ms,get-x-at-S1-by-C2@780ms,set-x-2-by-C2@1200ms,heal@1400ms',
   staleRead:
     'servers=3&clients=2&seed=1905&reads=local&clientRetries=2&snapshotEntries=2&snapshotChunk=1&do=set-x-1@400ms,cut-off-leader@500ms,add-x-5@510ms,set-y-2-by-C2@900ms,set-x-3-by-C2@1000ms,get-x-at-S1@1150ms,get-x-at-S2@1155ms,get-x-at-S3@1160ms,heal@1250ms',
   preVote:
@@ -41,16 +44,23 @@ const contextOf = (timeline: Timeline) => ({ timeline, name, texts: en });
 function readCard(timeline: Timeline, step: number) {
   const event = pickPrincipalEvent(timeline.eventsOf(step));
   if (event === null) throw new Error(`no event ${step}`);
-  return describeReason(timeline, event, false, contextOf(timeline));
+  return describeReason(timeline, event, contextOf(timeline));
 }
 
 describe('a card', () => {
   it.each([
-    ['lossy', 105, 'S3 steps down as the leader of term 2'],
-    ['expiry', 175, 'S2 steps down'],
+    ['lossy', 105, 'S3 steps down because it has not heard from a majority'],
+    ['lossy', 133, 'C1 has session 6'],
+    ['expiry', 175, 'S2 learns of term 2 from S1 and steps down'],
     ['expiry', 115, 'S2 skips index 5, whose session has expired'],
   ] as const)('leads with what matters most in the run “%s” at event %i', (run, step, title) => {
     expect(readCard(playLink(RUNS[run]), step).title).toBe(title);
+  });
+
+  it('does not say that a wiped server keeps its disk', () => {
+    const actions = [{ at: 1, do: 'wipe', server: 'S1' }];
+    const { title, reason } = readCard(runTimeline({ raftlight: 1, servers: 3, actions }, { steps: 1 }), 1);
+    expect([title, reason]).toEqual(['S1 loses its disk', expect.stringMatching(/^S1’s disk is now empty/)]);
   });
 
   it('gives a pre-candidate its own reason to follow', () => {
@@ -70,12 +80,15 @@ it('leads with the lost entry where one message deposes a leader and overwrites 
 
   expect(headlines.filter((headline) => headline.fact.steps[0].step === step)).toHaveLength(1);
   expect(describeHeadline(fact, contextOf(timeline)).reason).toMatch(/S3 steps down\.$/);
-  expect(readCard(timeline, step).title).toMatch(/^S3 removes/);
+  expect(readCard(timeline, step).outcome).toBe(describeHeadline(fact, contextOf(timeline)).main);
+  expect(readCard(timeline, step).outcome).toMatch(/^S1 replaces x=2/);
 });
 
 it.each([
   ['removal', 'S1 refuses S4 a pre-vote: it has voted for itself.'],
   ['lossy', 'C1’s x+1 is lost: S1 has crashed. S3 appends x+3.'],
+  ['lossy', 'S1 appends C2’s session request as entry 2.'],
+  ['lease', 'S4 receives a RequestVote that S3 has resent. S4 refuses to vote for S3'],
   ['staleRead', 'C2 is told that x=3 is done.'],
 ] as const)('tells in the story of the run “%s”: %s', (run, sentence) => {
   const timeline = playLink(RUNS[run]);
@@ -94,6 +107,14 @@ it.each([
   const note = { text: 'Look', fingerprint: '', cursor: { step: timeline.index.stepAt(atUs), atUs } };
   const sentences = describeLeadUp({ timeline, note, afterStep: 0, maxLength: 160 }, contextOf(timeline));
   expect(sentences.join(' ')).toContain(words);
+});
+
+it('tells the latest leader before a note, and no restart that is old news', () => {
+  const timeline = playLink(RUNS.faults, 1161);
+  const note = { text: 'Look', fingerprint: '', cursor: { step: timeline.steps, atUs: 1_161_000 } };
+  expect(describeLeadUp({ timeline, note, afterStep: 0, maxLength: 190 }, contextOf(timeline)).join(' ')).toBe(
+    'The network splits: S1 | S2, S3. S2 wins term 2. The network heals. S2 crashes.',
+  );
 });
 
 describe('the deciding steps of a request', () => {

@@ -152,7 +152,7 @@ it('says which entry a duplicated command becomes', () => {
 it('says in the event’s own sentence that a command has no leader to go to', () => {
   const events = play({ actions: [submit(5, 'a')] }).eventsOf(1);
   const sentences = events.map((event) => describeEvent(event, formatAddress, en, null).sentence);
-  expect(sentences).toEqual([en.eventSentences.commandNotSent]);
+  expect(sentences).toEqual([`${en.eventTitles.commandNotSent}.`]);
 });
 
 function listSentences(members: object, kind: StoryFact['kind']): string[] {

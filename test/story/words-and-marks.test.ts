@@ -49,7 +49,7 @@ const listKinds = ({ marks }: SeenRow): string[] => marks.map(({ meaning }) => m
 function readCard(timeline: Timeline, step: number): string {
   const event = pickPrincipalEvent(timeline.eventsOf(step));
   if (event === null) throw new Error(`no event ${step}`);
-  const { title, reason, background } = describeReason(timeline, event, false, { name, texts: en });
+  const { title, reason, background } = describeReason(timeline, event, { name, texts: en });
   return `${title}. ${reason} ${background}`;
 }
 
@@ -137,7 +137,7 @@ describe('a card', () => {
   it('leads with the append, although an older entry stays uncommitted', () => {
     const timeline = playLink(RUNS.twice);
     const card = readCard(timeline, timeline.reappendedRequests[0]?.step ?? 0);
-    expect(card).toMatch(/^S3 appends index 2/);
+    expect(card).toMatch(/^S3 appends x\+1 again, as entry 2/);
   });
 });
 

@@ -3,11 +3,10 @@ import { runToCompletion } from '#base/job.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { isClientOrder, type World } from '#engine/cluster/types.ts';
-import type { Violation } from '#engine/safety/invariants.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { type CommandHistory, traceCommand } from '#story/commands/history.ts';
 import { findLeaderObstacle } from '#story/commands/obstacles.ts';
-import { Consequence, getViolationConsequence, sortViolations } from '#story/consequence.ts';
+import { Consequence, findWorstViolation, getViolationConsequence } from '#story/consequence.ts';
 import { listStepFacts } from '#story/facts/step-facts.ts';
 import { BLOCK_STEPS, findStoryStep, listStoryRows } from '#story/rows.ts';
 import { describeInheritedCuts } from '#texts/describe/inherited-cuts.ts';
@@ -55,16 +54,12 @@ export function describeWhatIfOutcome(state: AppState, { texts, name }: TextCont
       ? describeClientChanges(timeline, state.cursor.step, getUnchangedRun(state, original), context)
       : null;
     // The same answers are no comfort if one of them has turned out to be false.
-    const worst = findWorstViolation(timeline, state.cursor.step);
+    const worst = findWorstViolation(timeline.violations, state.cursor.step);
     const hasBrokenPromise = worst !== undefined && getViolationConsequence(worst) === Consequence.promise;
     const misleads = hasBrokenPromise && forClients === texts.requests.changes.none;
     if (forClients !== null && !misleads) sentences.push(forClients);
     return { sentences, sharesMoment: isAtWhatIfRow(state) };
   });
-}
-
-function findWorstViolation({ violations }: Timeline, lastStep: number): Violation | undefined {
-  return sortViolations(violations.filter(({ step }) => step <= lastStep))[0];
 }
 
 function listSentences(state: AppState, original: Branch, context: StoryTextContext): string[] {
@@ -74,7 +69,7 @@ function listSentences(state: AppState, original: Branch, context: StoryTextCont
   const status = getLeadershipStatus(timeline.spec, world);
   const cluster = describeCluster(status, step, context);
 
-  const violation = findWorstViolation(timeline, step);
+  const violation = findWorstViolation(timeline.violations, step);
   if (violation !== undefined)
     return [texts.scenePlayback.outcomes.violated(texts.invariants[violation.invariant].title), ...cluster.slice(0, 1)];
 

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { omit } from '#base/omit.ts';
 import type { LinkNote } from '#scenario/links/link-screen.ts';
 import { findMatchingPreset } from '#scenario/presets.ts';
+import { findWorstViolation } from '#story/consequence.ts';
 import { describeSettingChanges } from '../dialogs/setting-changes.ts';
 import { useReceivedChanges } from '../headline/received-changes.tsx';
 import { useLayout } from '../layout/use-layout.ts';
@@ -9,7 +10,7 @@ import { isSmallScreen } from '../layout/viewport.ts';
 import { narrator } from '../scene/narration.ts';
 import type { NoteRun } from '../scene/use-note-runs.ts';
 import { findReceivedOriginal, getCurrentBranch } from '../store/current-run.ts';
-import { findLatestViolation, useAppState } from '../store/hooks.ts';
+import { useAppState } from '../store/hooks.ts';
 import { useTextContext } from '../store/texts.ts';
 import type { Branch } from '../store/types.ts';
 
@@ -61,7 +62,7 @@ function Line({ index, runs, changes }: Props & { readonly changes: string | nul
   const { timeline } = useAppState(getCurrentBranch);
   const notes = useAppState((state) => state.notes);
   const story = useAppState(narrator.peek);
-  const violation = useAppState(findLatestViolation);
+  const violation = useAppState(({ cursor }) => findWorstViolation(timeline.violations, cursor.step) ?? null);
   const introduction = useRunIntroduction({ index, runs }, changes);
 
   const room = LINE_LENGTHS[isSmallScreen(useLayout().screen) ? 'small' : 'large'];

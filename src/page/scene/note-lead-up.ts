@@ -4,7 +4,8 @@ import type { World } from '#engine/cluster/types.ts';
 import { WORD } from '#picture/layout/mentions.ts';
 import type { LinkNote } from '#scenario/links/link-screen.ts';
 import { Consequence } from '#story/consequence.ts';
-import { compareFacts, getConsequence } from '#story/facts/importance.ts';
+import { compareFacts, getConsequence, isTurningFact } from '#story/facts/importance.ts';
+import type { StoryFact } from '#story/facts/types.ts';
 import { listLeadUpFacts } from '#story/lead-up.ts';
 import { describeHeadline } from '#texts/describe/story/headline.ts';
 import type { TextContext } from '#texts/types.ts';
@@ -12,7 +13,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 
 /** Tells in a few of the story's sentences what has led to a note. */
 
-const MAX_SENTENCES = 3;
+const MAX_SENTENCES = 4;
 /** How many of the latest facts compete for a note's lead-up. Describing a fact is slow. */
 const MAX_CANDIDATES = 60;
 
@@ -28,6 +29,33 @@ function listSubjectWords({ text, mark }: LinkNote, world: World, { name }: Text
     if (entry !== undefined) words.push(formatCommandLabel(entry.command, name));
   }
   return new Set(words);
+}
+
+function getFaultKind(fact: StoryFact): string {
+  return fact.kind === 'hostFault' ? fact.type : fact.kind;
+}
+
+/** Whether later facts make this one not worth a sentence. */
+function isOldNews(fact: StoryFact, later: readonly StoryFact[]): boolean {
+  const own = later.filter(({ hosts }) => hosts[0] === fact.hosts[0]);
+  if (fact.kind === 'wins' && getConsequence(fact) === Consequence.leadership)
+    return later.some((other) => other.kind === 'wins' && other.term !== fact.term);
+
+  switch (getFaultKind(fact)) {
+    case 'healed':
+      return later.some(({ kind }) => kind === 'partition');
+    case 'Restarted':
+    case 'Resumed':
+      return later.some(isTurningFact);
+    case 'Paused':
+      return own.some(
+        (other) => getFaultKind(other) === 'Resumed' && isOldNews(other, later.slice(later.indexOf(other) + 1)),
+      );
+    case 'Crashed':
+      return own.some((other) => ['DiskWiped', 'wins'].includes(getFaultKind(other)));
+    default:
+      return false;
+  }
 }
 
 export interface LeadUpRequest {
@@ -47,7 +75,9 @@ export function describeLeadUp(
   const world = timeline.worldAt(note.cursor.step);
   const subjects = listSubjectWords(note, world, context);
   const servers = new Set(world.hosts.map(({ address }) => context.name(address)));
-  const facts = listLeadUpFacts(timeline, afterStep, note.cursor.step).slice(-MAX_CANDIDATES);
+  const facts = listLeadUpFacts(timeline, afterStep, note.cursor.step)
+    .slice(-MAX_CANDIDATES)
+    .filter((fact, position, all) => !isOldNews(fact, all.slice(position + 1)));
 
   const candidates = facts.map((fact) => {
     const sentence = describeHeadline(fact, { ...context, timeline, logsInSight: listLogs(world) }).main;
@@ -55,7 +85,7 @@ export function describeLeadUp(
     const command = named.find((word) => /[=+]/.test(word));
     const namesServer = named.some((word) => servers.has(word));
     const isOtherFault = getConsequence(fact) === Consequence.fault && !namesServer;
-    return { fact, sentence, command, namesServer, topic: command ?? (isOtherFault ? fact.kind : undefined) };
+    return { fact, sentence, command, namesServer, topic: command ?? (isOtherFault ? getFaultKind(fact) : undefined) };
   });
 
   // What names a command of the note comes first, and of equal facts the latest.

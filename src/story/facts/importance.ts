@@ -35,7 +35,7 @@ const OUTCOMES: ReadonlySet<Kind> = new Set<Kind>([
 ]);
 const ROUTINE: ReadonlySet<Kind> = new Set<Kind>([
   ...(['campaigns', 'takesRole', 'follows', 'stores', 'appends', 'receivesSnapshot', 'takesSnapshot'] as const),
-  ...(['sends', 'cannotSend', 'noLeaderForOrder', 'turnsAway', 'rejects', 'mismatches', 'countsReply'] as const),
+  ...(['sends', 'cannotSend', 'noLeaderForOrder', 'turnsAway', 'countsReply'] as const),
 ]);
 
 export function isTurningFact({ kind }: Statement): boolean {
@@ -48,6 +48,11 @@ export function getImportance(statement: Statement): number {
       // Rival candidates refuse each other all the time.
       const isRivalry = ['voted', 'votedForItself'].includes(statement.objection?.kind ?? '');
       return isRivalry ? Importance.detail : Importance.outcome;
+    }
+    case 'rejects': {
+      // A mismatch is repaired at once.
+      const isMismatch = ['otherEntry', 'missingEntry'].includes(statement.objection?.kind ?? '');
+      return isMismatch ? Importance.detail : Importance.routine;
     }
     case 'withholdsCommit':
       return statement.cause === 'cannotKnow' ? Importance.detail : Importance.outcome;
@@ -67,6 +72,7 @@ function getOwnConsequence(statement: Statement): number {
   if (statement.kind === 'event') return getEventConsequence(statement.event);
   if (statement.kind === 'withholdsCommit' && statement.cause !== 'cannotKnow') return Consequence.entry;
   if (statement.kind === 'appends' && statement.isRepeat) return Consequence.entry;
+  if (statement.kind === 'hostFault' && statement.type === 'DiskWiped') return Consequence.entry;
   return TURNING_POINTS[statement.kind] ?? Consequence.none;
 }
 

@@ -12,7 +12,7 @@ import type { Timeline } from '#timeline/timeline.ts';
 import { getRequestOutcome } from '../exchanges.ts';
 import { canExchange, listUnexplainedLosses } from '../network.ts';
 import { isLogMismatch } from '../reasons.ts';
-import { getFirstStep, type StoryRow } from '../rows.ts';
+import { getFirstStep, listStoryRows, type StoryRow } from '../rows.ts';
 import { changesLog, findFact, getReceived, runsEditedCode, type StoryStep } from '../story-step.ts';
 import { withCauses } from './causes.ts';
 import { getVoteRequest } from './elections.ts';
@@ -193,6 +193,20 @@ function canBeMainStep(step: StoryStep, { steps, nextRowStep = Infinity }: Story
 
 export function findMainFact(row: StoryRow, timeline: Timeline): StoryFact | undefined {
   return findLeadingFact(listRowFacts(row, timeline).filter(({ steps }) => canBeMainStep(steps[0], row)));
+}
+
+function findRow(timeline: Timeline, number: number): StoryRow | undefined {
+  return listStoryRows(timeline, number, number).find(({ steps }) => steps.some(({ step }) => step === number));
+}
+
+/** Returns what matters most among the facts that a row tells of one step. */
+export function findStepLead(
+  timeline: Timeline,
+  number: number,
+  row: StoryRow | undefined = findRow(timeline, number),
+): StoryFact | undefined {
+  const facts = row === undefined ? [] : listUnmergedRowFacts(row, timeline);
+  return findLeadingFact(facts.filter(({ steps }) => steps[0].step === number));
 }
 
 const DECISIONS: ReadonlySet<StoryFact['kind']> = new Set(['wins', 'commits', 'withholdsCommit']);

@@ -143,7 +143,7 @@ function doRivalsDecide(candidate: number, step: StoryStep, facts: readonly Stor
 }
 
 const IMPLIES_TERM: ReadonlySet<StoryFact['kind']> = new Set<StoryFact['kind']>([
-  ...(['votes', 'refuses', 'stores', 'erases', 'rejects', 'installs', 'receivesSnapshot'] as const),
+  ...(['votes', 'refuses', 'stores', 'erases', 'installs', 'receivesSnapshot'] as const),
 ]);
 
 /**

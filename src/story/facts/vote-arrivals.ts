@@ -1,3 +1,4 @@
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { ClusterEnvelope } from '#engine/cluster/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -8,7 +9,7 @@ import { toFact } from './merge.ts';
 import { getDeliveryKind } from './messages.ts';
 import type { StoryFact } from './types.ts';
 
-/** Puts the arrival of a vote request before an answer that would surprise: after a loss, or after the win. */
+/** Puts the arrival of a vote request before an answer that would surprise: after a loss, another answer or the win. */
 export function withVoteArrival(fact: StoryFact, row: StoryRow, timeline: Timeline): StoryFact[] {
   const [step] = fact.steps;
   const envelope = getReceived(step);
@@ -18,12 +19,17 @@ export function withVoteArrival(fact: StoryFact, row: StoryRow, timeline: Timeli
   const { from, message, sentStep } = envelope;
   const sending = findStoryStep(timeline, sentStep);
   if (sending === undefined || step.scriptLine !== null) return [fact];
-  if (replacesLostRequest(envelope, timeline))
+  if (replacesLostRequest(envelope, timeline) || wasAskedBefore(envelope, row))
     return [toFact({ kind: 'receives', from, message, manner: 'resent' }, step), fact];
 
   const term = getVoteRequest(step)?.term;
   const isAfterWin = fact.kind === 'refuses' && hasLeader(getFirstStep(row), term) && !hasLeader(sending, term);
   return isAfterWin ? [toFact({ kind: 'receives', from, message, manner: 'afterWin' }, step), fact] : [fact];
+}
+
+function wasAskedBefore({ to, message, sentStep }: ClusterEnvelope, { steps }: StoryRow): boolean {
+  const received = steps.flatMap((step) => getReceived(step) ?? []);
+  return received.some((other) => other.to === to && other.sentStep < sentStep && isDeepEqual(other.message, message));
 }
 
 function hasLeader({ hosts }: StoryStep, term: number | undefined): boolean {

@@ -47,15 +47,12 @@ export const eventSentences = {
   DiskWiped:
     '{who}’s disk is now empty, so its term, its vote and its log are lost. Raft is not designed for this: committed entries may be lost.',
 
-  LinkCut: 'Messages from {from} no longer reach {to}.',
-  LinkHealed: 'Messages from {from} reach {to} again.',
-  Partitioned: 'The network is split into {sides}. Messages cannot get from one side to another.',
+  Partitioned: 'The network splits: {sides}. Messages cannot get from one side to another.',
   LinkChanged:
     'A message from {from} to {to} now takes {duration}. {loss}% of the messages are lost, and {duplicates}% arrive twice.',
   linkNowRanges:
     'A message from {from} to {to} now takes {shortest} to {longest}. {loss}% of the messages are lost, and {duplicates}% arrive twice.',
   OrderGiven: '{who} is told to {order}.',
-  commandNotSent: 'The request is for the leader, but there is no leader.',
   ActionIgnored: '“{action}” does nothing: {reason}.',
   orderIgnored: 'The instruction to {who} has no effect: {reason}.',
   ignoredOnServer: '“{action}” on {who} does nothing: {reason}.',
@@ -64,22 +61,20 @@ export const eventSentences = {
   EditRefused: 'Nothing was changed. {problem}',
 
   asksForPreVotes:
-    '{who} has not heard from a leader in time. It stays in term {term} and asks the others whether they would vote for it.',
+    '{who} asks for pre-votes for term {nextTerm}. It has not heard from a leader in time, and stays in term {term} for now.',
   asksForPreVotesAgain:
-    '{who} has neither won nor heard from a leader in time. It asks again and stays in term {term}.',
-  timesOut: '{who} has not heard from a leader in time, so it starts an election for term {term}.',
-  timesOutAgain: '{who} has neither won nor heard from a winner in time. It starts another election, for term {term}.',
-  timesOutByHand: '{who}’s election timer [[was fired by hand||runs out]], so it starts an election for term {term}.',
+    '{who} asks for pre-votes for term {nextTerm}. It has neither won nor heard from a leader in time, and stays in term {term}.',
+  timesOut: '{who} starts an election for term {term}. It has not heard from a leader in time.',
+  timesOutAgain: '{who} starts an election for term {term}. It has neither won nor heard from a winner in time.',
+  timesOutByHand: '{who} starts an election for term {term}. Its election timer [[was fired by hand||has run out]].',
   asksForPreVotesByHand:
-    '{who}’s election timer [[was fired by hand||runs out]]. It stays in term {term} and asks the others whether they would vote for it.',
+    '{who} asks for pre-votes for term {nextTerm}. Its election timer [[was fired by hand||has run out]].',
   winsPreVotes:
-    'A majority would vote for {who}, so it starts an election for term {term}. Pre-votes do not count as votes.',
-  toldToStand: 'The leader told {who} to take over, so {who} immediately starts an election for term {term}.',
-  wins: '{who} has votes from a majority and becomes the leader of term {term}.',
+    '{who} starts an election for term {term}. A majority would vote for it, but pre-votes do not count as votes.',
+  toldToStand: '{who} starts an election for term {term}. The leader has told it to take over at once.',
+  wins: '{who} wins term {term}. It has votes from a majority, and becomes the leader.',
   discoversLeader: 'Term {term} has a leader, so {who} abandons its election and follows that leader.',
   discoversNewTerm: '{who} learns of the newer term {term}, so it stops being {a role} and becomes a follower.',
-  preVoteGranted: '{who} would vote for {candidate}, and says so.',
-  preVoteRefused: '{who} would not vote for {candidate} now.',
   voteCounted: '{who} counts {voter}’s vote. It has {share} votes.',
   ownVoteCounted: '{who} counts its own vote. It has {share} votes.',
   refusalCounted: '{voter} does not vote for {who}, which has {share} votes.',
@@ -107,7 +102,6 @@ export const eventSentences = {
     'A write up to index {lastIndex} has completed, but {who} has since replaced those entries. The new ones may not be on disk yet.',
   LeaderHeard: '{leader} is the leader of term {term}. {who} now follows this leader and redirects clients there.',
   EntriesDurable: 'A write up to index {lastIndex} has completed. {who} keeps these entries even if it crashes.',
-  EntriesAppended: '{who} appends {count} {count:entry|entries} to its log, at {indexes}.',
   notCommitted: 'A majority stores index {index}, but {who} may not commit it yet.',
   committed: '{who} commits {indexes}: index {to} is from {who}’s own term, and a majority stores it.',
   commitLearnt: '{who} learns from the leader that {indexes} {count:is|are} committed.',
@@ -131,13 +125,10 @@ export const eventSentences = {
   appliedConfiguration: '{who} applies index {index}, {command}. It was already in use and is now committed.',
   Applied: '{who} applies index {index}, {command}: {result}.',
 
-  OperationStarted: '{who} sends {operation} to {to}.',
   OperationRedirected: '{who} was told that {to} is the leader, so it asks {to}.',
   OperationRetried:
     '{who} has no result yet, so it now tries {to} (retry {retries}). If an earlier attempt was appended, that one may still take effect.',
   OperationRests: 'The attempt failed: {reason}. {who} waits briefly and retries.',
-  writeDone: '{who} is told that {operation} is done.',
-  operationDone: '{who} has the answer to {operation}: {result}.',
   operationFailed: '{operation} did not take effect: {reason}.',
   operationUnknown: 'The outcome of {operation} is unknown: {reason}.',
   earlierAttemptUnknown:

@@ -19,6 +19,7 @@ export const story = {
   entries: {
     repeated: 'another {command} as {entry}',
     again: '{command} again, as {entry}',
+    session: '{client}’s session request as {entry}',
     noop: 'a no-op as {entry}',
     configuration: 'the configuration {voters}',
     joint: 'the joint configuration {old} | {voters}',
@@ -69,7 +70,7 @@ export const story = {
     winsByLastTerm: '{candidate} wins term {term}: its last term, {theirs}, is newer than that of {who}.',
     tooFew: '{candidate} has {votes} {votes:vote|votes}, and needs {needed}.',
     split: 'Split vote: for now, no candidate can reach {needed} votes.',
-    refuses: '{who} {count:refuses|refuse} {candidate}',
+    refuses: '{who} {count:refuses|refuse} to vote for {candidate}',
     refusesPreVote: '{who} {count:refuses|refuse} {candidate} a pre-vote',
     ignores: '{who} {count:ignores|ignore} {candidate}',
     stepsDown: {
@@ -137,15 +138,15 @@ export const story = {
     needsOnlyEarlier: '{leader} needs only the earlier {count:copy|copies} on {who} for that.',
     /** `{stored}` is what the leader has counted, and `{holders}` what the logs show. */
     tooFew: {
-      counted: '{leader} counts {entries} on {stored} of {voters} servers, too few to commit.',
+      counted: '{leader} cannot commit {entries}: it counts copies on only {stored} of {voters} servers.',
       uncounted:
         '{holders} of {voters} servers have {entries}, but {leader} knows of only {stored}, too few to commit.',
       oldTerm:
-        '{holders} of {voters} servers have {entries}. {leader} may not commit it by counting copies: it is from an older term ({term}).',
+        '{leader} may not commit {entries} yet: {holders} of {voters} servers have it, but it is from an older term ({term}).',
     },
     withholds: {
       oldTerm:
-        '{leader} knows of {stored} copies of {entries}, but may not commit it: it is from an older term ({term}).',
+        '{leader} may not commit {entries} yet: it knows of {stored} copies, but the entry is from an older term ({term}).',
       cannotKnow: '{leader} cannot know yet that {entries} is committed: it is from an older term ({term}).',
       rule: '{leader} knows of {stored} copies of {entries}, but does not commit it.',
     },
@@ -210,7 +211,7 @@ export const story = {
     registers: '{client} asks {server} for a session.',
     keepsAlive: '{client} asks {server} to renew its session.',
     redirect: '{server} redirects the client to {leader}.',
-    refused: '{server} does not know of a leader.',
+    refused: '{server} refuses a request: it does not know of a leader.',
     transferring: '{server} refuses because it is transferring leadership.',
     confirms: '{who} {count:confirms|confirm} that {leader} is the leader.',
     roundConfirmed: 'In heartbeat round {round}, {who} {count:has|have} confirmed that {leader} is the leader.',
@@ -410,63 +411,18 @@ export const story = {
     underRaft: 'Raft: {text}',
   },
 
-  /** Facts whose sentence is too long for a headline, and the reasons that stand below them. */
+  /** The reasons that stand below a headline, and its words for copies that are still in flight. */
   headlines: {
-    asksForVotes: '{who} asks for votes in term {term}.',
     voteReason: 'It wants to become leader.',
-    asksForPreVotes: '{who} asks for pre-votes.',
     preVoteReason: 'It is checking whether it could win an election.',
-    refuses: '{who} refuses to vote for {candidate}.',
-    refusesPreVote: '{who} refuses {candidate} a pre-vote.',
-    ignores: '{who} ignores {candidate}’s vote request.',
-    split: 'Split vote in term {term}.',
-    splitReason: 'No candidate can reach a majority.',
     alreadyWonReason: 'No other candidate can get a majority in that term.',
     winReason: 'A majority has voted for it.',
-    stepDownReasons: {
-      newerTerm: 'It has seen a newer term.',
-      outsider: '{sender} is not a voter in its configuration, but has started an election.',
-      noQuorum: 'It has not heard from a majority.',
-      removed: 'It is no longer a voter.',
-    },
     copiesToAll: '{leader} sends {entries} to all followers.',
     copiesToSeveral: '{leader} sends {entries} to several followers.',
     sendsTo: '{leader} sends {entries} to {who}.',
-    stores: '{who} stores {entries}.',
-    sentEarlier: {
-      crashed: '{leader} sent the request before it crashed.',
-      frozen: '{leader} sent the request before it was frozen.',
-      deposed: '{leader} sent the request while it was leader.',
-    },
     commitReason: 'A majority has stored {size:it|them}.',
-    commitsAlong: 'That commits {inherited} too.',
-    withholds: '{who} does not commit {entries}.',
-    mayNotCommit: '{who} may not commit {entries} yet.',
-    oldTermReason: 'The entry is from an older term.',
-    cannotCommit: '{who} cannot commit {entries}.',
-    cannotCount: '{who} cannot know that a majority has {entries}.',
     tooFewReplies: 'Too few servers can reply.',
     tooFewReason: 'It cannot reach a majority.',
-    sendsAgain: '{who} sends {command} again.',
-    erasedBySnapshot: '{removed} {size:is|are} erased by {leader}’s snapshot.',
-    overwritten: '{removed} {size:is|are} overwritten.',
-    erased: '{removed} {size:is|are} erased.',
-    neverCommitted: '{size:It was|They were} never committed.',
-    edited: '{who} is edited by hand.',
-    reasonUnderRaft: 'Standard Raft would too: {reason}',
-    objections: {
-      olderTerm: '{sender}’s term is out of date.',
-      olderLog: '{who}’s log is more up to date.',
-      shorterLog: '{who}’s log is more up to date.',
-      otherEntry: '{who}’s entry {index} has a different term.',
-      missingEntry: '{who} has no entry {index}.',
-      voted: '{who} has already voted for {votedFor}.',
-      votedForItself: '{who} has voted for itself.',
-      hearsLeader: '{who} has recently heard from a leader.',
-      leads: '{who} is itself a leader.',
-      justStarted: '{who} has just restarted.',
-      lostDisk: '{who} has lost its disk.',
-    },
   },
 
   finalLogs: {

@@ -36,7 +36,7 @@ it('lists the possible steps by server with their effects, and runs the chosen o
     inOrder(
       en.choices.election,
       en.choices.due(ANY),
-      consecutive(patternOf(en.eventTitles.timesOut, { who: 'S1' }), /1$/),
+      consecutive(patternOf(en.eventTitles.timesOut, { who: 'S1', term: 1 }), /1$/),
     ),
   );
   await userEvent.click(first);
@@ -49,7 +49,7 @@ it('lists the possible steps by server with their effects, and runs the chosen o
 it('works by keyboard: a number chooses, Backspace undoes, and focus is never lost', async () => {
   const region = await scheduling();
   await userEvent.keyboard('{ArrowDown}{ArrowDown}');
-  expect(document.activeElement).toHaveTextContent(fillTemplate(en.eventTitles.timesOut, { who: 'S2' }));
+  expect(document.activeElement).toHaveTextContent(fillTemplate(en.eventTitles.timesOut, { who: 'S2', term: 1 }));
   expect(app().hover).toEqual({ kind: 'server', id: 2 });
   await userEvent.keyboard('{Enter}');
   expect(appliedActions()).toEqual([{ do: 'takeTimer', server: 2, timer: 0 }]);

@@ -137,7 +137,7 @@ it.each(['y=3', 'steps down', 'replaces', 'too few to commit'])('finds the rows 
 it('gives the story’s times their unit, and an answered write one spelling', async () => {
   await find('x=1 is done');
   expect(document.querySelector('.story-canvas svg')).toHaveTextContent(/ms40S1 wins/);
-  const told = fillTemplate(en.eventSentences.writeDone, { who: 'C1', operation: 'x=1' });
+  const told = fillTemplate(en.eventTitles.writeDone, { who: 'C1', operation: 'x=1' });
   await expect.poll(() => document.querySelector('.story-lines')?.textContent).toContain(`140 ms ${told}`);
 });
 

@@ -45,7 +45,7 @@ it('gives the reason, the message, the changes with the entries first, and what 
   render(<EventCard />);
 
   expect(screen.getByRole('heading')).toHaveTextContent(en.workbench.receives('A', 'AppendEntries', 'B'));
-  expect(find('.event-reason > b')).toHaveTextContent('A removes index 1.');
+  expect(find('.event-reason > b')).toHaveTextContent('B replaces p=1 with q=2 on A.');
   expect(find('.event-reason > strong')).toHaveTextContent(/^The leader has an entry from term 2 .* term 1\.$/);
   expect(find('.event-message')).toHaveTextContent('term 2prevLogIndex 0prevLogTerm 0entries 2 q=2leaderCommit 0');
   expect(listChanges()[0]).toBe('− log[1] 1 p=1+ log[1] 2 q=2');
@@ -86,7 +86,7 @@ it('explains a follower’s new entries by the log matching check, unless its co
   while (step < timeline().steps && !isCatchUp(step)) step++;
   seekStep(step);
   render(<EventCard />);
-  expect(find('.event-reason')).toHaveTextContent(/^C appends index 1\. No entry comes before index 1/);
+  expect(find('.event-reason')).toHaveTextContent(/^A copies p=1 to C\. No entry comes before index 1/);
   expect(listChanges()).toContain('sets p=1');
 
   const i = timeline()

@@ -35,7 +35,7 @@ it('grows with the cursor, marks the current event, and links to the others', as
   expect(rows().at(-1)).toBe('4 + 1 5 5 + 1 6');
   const marked = screen.getAllByRole('row').filter((row) => row.getAttribute('aria-current') === 'true');
   expect(marked).toHaveLength(1);
-  expect(marked[0]).toHaveTextContent(`#6 ${fillTemplate(en.eventTitles.timesOut, { who: 'S1' })}`);
+  expect(marked[0]).toHaveTextContent(`#6 ${fillTemplate(en.eventTitles.timesOut, { who: 'S1', term: 6 })}`);
   await userEvent.click(screen.getByRole('button', { name: /^#3 S3 rejects/ }));
   expect(app().cursor.step).toBe(3);
   expect(rows()).toHaveLength(3);

@@ -65,13 +65,13 @@ it('keeps the last fact through the heartbeats after it, and names an event only
   seekStep(3500);
   seekToMs(app().cursor.atUs / 1000);
   render(<Headline />);
-  expect(read('main')).toBe(fillTemplate(en.story.headlines.overwritten, { removed: 'x=8', size: 1 }));
-  expect(read('below')).toContain(fillTemplate(en.story.headlines.neverCommitted, { size: 1 }));
+  expect(read('main')).toMatch(patternOf(en.story.logs.replaces, { removed: 'x=8' }));
+  expect(read('below')).toContain(fillTemplate(en.story.logs.erasedUncommitted, { removed: 'x=8', size: 1 }));
   act(() => app().stepForward());
   expect(document.querySelector('.headline')).toHaveAttribute('data-kind', 'event');
   act(() => app().play());
   act(() => app().pause());
-  expect(read('main')).toMatch(startingWith(patternOf(en.story.headlines.overwritten, { removed: 'x=8' })));
+  expect(read('main')).toMatch(startingWith(patternOf(en.story.logs.replaces, { removed: 'x=8' })));
 });
 
 it('names a replaced entry below the table while the page rests at its row', () => {
@@ -92,7 +92,7 @@ it('leads with the erasure where one event also makes a leader step down', () =>
   openDefaultRun(TWO_LEADERS, 600);
   render(<Headline />);
   const [[text, ms] = ['', 0]] = [...play(720)].slice(-1);
-  expect(text).toBe('x=8 is overwritten. It was never committed. S1 steps down.');
+  expect(text).toMatch(/^S\d replaces x=8 with .* on S1\. x=8 was not committed\. S1 steps down\.$/);
   expect(ms).toBeGreaterThanOrEqual(3000);
 });
 
@@ -133,7 +133,7 @@ it('names a split vote behind a partition, and holds it long enough to be read',
   openDefaultRun({ network: { latencyMs: 10 }, timers, actions }, 50);
   render(<Headline />);
   const shown = play(420);
-  expect(sumMs(shown, patternOf(en.story.headlines.split, { term: 2 }))).toBeGreaterThanOrEqual(3000);
+  expect(sumMs(shown, /^Split vote\./)).toBeGreaterThanOrEqual(3000);
   expect(sumMs(shown, startingWith(patternOf(en.story.faults.split))), 'the wait for the first candidate').toBeLessThan(
     4000,
   );
@@ -207,8 +207,8 @@ it.each([[['S2', 'S3', 'S4', 'S5']], [['S3', 'S4', 'S5']]])(
     render(<Headline />);
     seekToMs(400);
     const text = `${read('main')} ${read('below')}`;
-    expect(text).toMatch(/S1,? cannot know that/);
-    expect(text).toMatch(/majority has x=8/);
+    expect(text).toMatch(/S1 knows of only|S1, cannot know that/);
+    expect(text).toMatch(/(servers have|majority has) x=8/);
     expect(text).not.toContain('cannot commit');
   },
 );

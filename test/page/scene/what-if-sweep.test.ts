@@ -14,17 +14,15 @@ import { findAllSceneStops } from '#page/scene/quiz.ts';
 import { getCurrentRun } from '#page/store/current-run.ts';
 import { seekToCursor } from '#page/store/store.ts';
 import { NAMED_PLAYLISTS } from '#scenario/library/playlist.ts';
+import { getViolationConsequence, sortViolations } from '#story/consequence.ts';
 import { describeUserAction } from '#texts/describe/actions.ts';
 import { en } from '#texts/en/index.ts';
 import { firstSeed, sampleSize } from '../../level.ts';
 import { app, timeline, world } from '../page.tsx';
-import { formatHeadline, presentScene, readWhatIf } from './what-ifs.ts';
+import { BUGS, formatHeadline, presentRandomWhatIf, presentScene, readWhatIf } from './what-ifs.ts';
 
 const LECTURES = ['lecture', 'short-lecture', 'short-lecture-2'] as const;
 const SCENE_IDS = [...new Set(LECTURES.flatMap((name) => NAMED_PLAYLISTS[name]).map(({ id }) => id))];
-
-/** The rules that a lecturer is most likely to break. */
-const BUGS = ['voteTwice', 'longerLogWins', 'alwaysTruncate', 'skipConsistencyCheck', 'commitOldTerm'] as const;
 
 /** Returns a crash, a partition, a dropped message, a command and a read, as far as the moment allows them. */
 function listInterventions(now: World, dice: RandomStream): ClusterAction[] {
@@ -60,7 +58,7 @@ function describeIntervention(action: ClusterAction, now: World): string {
 function findOutcomeProblems({ main, below = '' }: HeadlineContent, action: ClusterAction | null): string[] {
   const text = `${main} ${below}`;
   const now = world();
-  const violation = timeline().violations.find(({ step }) => step <= now.step);
+  const [violation] = sortViolations(timeline().violations.filter(({ step }) => step <= now.step));
   if (violation !== undefined) return text.includes(en.invariants[violation.invariant].title) ? [] : ['no violation'];
 
   const problems: string[] = [];
@@ -130,4 +128,19 @@ it.each(SAMPLED)('names the lecturer’s change at each stop of $id, and ends on
     problems.push(...checkWhatIf(place, { tag: en.topbar.notRaft, above: `What if ${en.brokenRules[bug]}?` }, null));
   }
   expect(problems).toEqual([]);
+});
+
+const SEEDS = Array.from({ length: sampleSize(3, 200, 3) }, (_, index) => firstSeed() + index);
+
+it.each(SEEDS)('ends the random what-if %i on its worst violation', async (seed) => {
+  await presentRandomWhatIf(seed);
+  const ending = readWhatIf().at(-1)?.main;
+  const violations = timeline().violations.filter(({ step }) => step <= app().cursor.step);
+  const worst = Math.max(...violations.map(getViolationConsequence));
+  const expected = violations
+    .filter((violation) => getViolationConsequence(violation) === worst)
+    .map(({ invariant }) => en.scenePlayback.outcomes.violated(en.invariants[invariant].title));
+
+  if (violations.length > 0) expect(expected).toContain(ending);
+  else expect(ending).not.toMatch(/violat/);
 });

@@ -25,7 +25,7 @@ it('names the bug that the lecturer has switched on at every moment, and none of
   const refusal = headlines.find(({ below }) =>
     below?.startsWith(fillTemplate(story.deviations.refuses, { who: 'S5' })),
   );
-  expect(refusal?.main).toMatch(/^S5 steps down\. S5 refuses/);
+  expect(refusal?.main).toMatch(/^S5 .* steps down\. S5 refuses/);
   expect(headlines.at(-1)?.main).toBe(scenePlayback.outcomes.violated(en.invariants.leaderCompleteness.title));
 });
 
@@ -56,7 +56,7 @@ it('tells each row after a dropped vote request', async () => {
   expect(readWhatIf().map(({ main }) => main)).toEqual([
     expect.stringMatching(patternOf(story.messages.lost, { who: 'S3' })),
     fillTemplate(story.elections.wins, { candidate: 'S1', term: 1 }),
-    fillTemplate(story.headlines.asksForVotes, { who: 'S3', term: 1 }),
+    fillTemplate(story.elections.starts, { candidate: 'S3', term: 1 }),
     fillTemplate(story.elections.givesUp, { who: 'S3', count: 1, leader: 'S1' }),
     fillTemplate(en.leadership.leaders.followed, { server: 'S1', term: 1 }),
   ]);

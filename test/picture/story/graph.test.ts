@@ -51,7 +51,7 @@ it('leads an arrow over the marks in its way, and otherwise straight', () => {
 
 it('says why votes were refused', () => {
   const rows = paintRows(['3 servers', 'S1 times out', 'S3 times out', 'S2 votes for S1', 'S2 refuses S3']);
-  expect(rows.flatMap(({ words }) => words)).toContain('S2 refuses S3: it has already voted for S1.');
+  expect(rows.flatMap(({ words }) => words)).toContain('S2 refuses to vote for S3: it has already voted for S1.');
 });
 
 it('says that a reply was lost', () => {

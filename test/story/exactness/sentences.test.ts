@@ -153,10 +153,10 @@ describe('two entries that a new leader replaces with one', () => {
   it('are told by the one term that differs', () => {
     const sentence =
       'S2 removes 2 entries from index 4 on: its entry 4 is from term 1, and the leader’s is from term 2.';
-    expect(tellEvents(timeline)).toContain(sentence);
-    expect(tellEvents(timeline, zhHans)).toContain(
-      'S2 从索引 4 起移除 2 个条目：它的条目 4 属于任期 1，而领导者的属于任期 2。',
-    );
+    const events = Array.from({ length: timeline.steps }, (_, offset) => timeline.eventsOf(offset + 1)).flat();
+    const tell = (texts: Texts) => events.map((event) => explainEventInRun(timeline, event, name, texts).sentence);
+    expect(tell(en)).toContain(sentence);
+    expect(tell(zhHans)).toContain('S2 从索引 4 起移除 2 个条目：它的条目 4 属于任期 1，而领导者的属于任期 2。');
   });
 
   it('are both struck out in a story that is too narrow for commands', () => {
@@ -232,7 +232,7 @@ describe('a count of copies', () => {
     const timeline = runTimeline({ ...THREE, servers, actions }, { atUs: 150_000 });
 
     expect(tellStory(timeline)).toContain(
-      '3 of 5 servers have x=2. S1 may not commit it by counting copies: it is from an older term (2).',
+      'S1 may not commit x=2 yet: 3 of 5 servers have it, but it is from an older term (2).',
     );
     expect(tellStory(timeline)).not.toContain('too few');
   });

@@ -172,7 +172,7 @@ it.each([
   const actions = [{ at: 1, do: 'fireTimer', server: 'S2', timer: 'election' }];
   const fired = runTimeline({ raftlight: 1, servers: 3, raft: { preVote }, actions }, { steps: 1 }).eventsOf(1);
   const sentences = fired.map((each) => explainEvent(each, formatAddress, en, null, fired).sentence);
-  expect(sentences).toContain(fillTemplate(expected, { who: 'S2', term: preVote ? 0 : 1 }));
+  expect(sentences).toContain(fillTemplate(expected, { who: 'S2', term: 1, nextTerm: 1 }));
 });
 
 it('explains the consistency check without new entries, which a heartbeat lacks', () => {

@@ -12,7 +12,6 @@ import type { DebuggerTextContext } from '../texts/index.ts';
 interface CurrentEvent extends TimelineStep {
   /** The selected event, or else the step's principal one. The start of a run has none. */
   readonly event: TraceEvent | null;
-  readonly isSelected: boolean;
 }
 
 /** The event that a view is about, if that is not the cursor's. */
@@ -26,11 +25,10 @@ export function useCurrentEvent(): CurrentEvent {
     selection?.kind === 'event' && selection.step === step ? selection.i : null,
   );
 
-  if (step === 0) return { timeline, step, event: null, isSelected: false };
+  if (step === 0) return { timeline, step, event: null };
 
   const events = timeline.eventsOf(step);
-  if (i !== null) return { timeline, step, event: events[i] ?? null, isSelected: true };
-  return { timeline, step, event: pickPrincipalEvent(events), isSelected: false };
+  return { timeline, step, event: i === null ? pickPrincipalEvent(events) : (events[i] ?? null) };
 }
 
 /** Says who receives which message in a step. Null if none arrives. */

@@ -1,6 +1,4 @@
-import type { ClusterEnvelope, TraceEvent } from '#engine/cluster/types.ts';
 import type { Violation } from '#engine/safety/invariants.ts';
-import { isClient } from '#engine/simulation/types.ts';
 import { useHeadlineContent } from '#page/headline/headline.tsx';
 import { useLayout } from '#page/layout/use-layout.ts';
 import './event-card.css';
@@ -38,11 +36,6 @@ function PlayingCard() {
   );
 }
 
-/** Whether a message has had an effect on a server. At a client, the card's reason tells the effect. */
-function hasOutcome(received: ClusterEnvelope | undefined, event: TraceEvent | null): boolean {
-  return received !== undefined && !isClient(received.to) && event?.fact.type !== 'MessageReceived';
-}
-
 function PausedCard() {
   const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
@@ -50,20 +43,20 @@ function PausedCard() {
   const isConcealed = useAppState(isAwaitingAnswer) || hidden.outcomes;
   // Where finding or writing the rule is the user's task, Raft's values would give it away.
   const isExercise = useAppState(({ source }) => source.asksForRule === true);
-  const { timeline, step, event, isSelected } = useCurrentEvent();
+  const { timeline, step, event } = useCurrentEvent();
 
   const told = useMemo(() => {
     if (event === null || isConcealed) return null;
     const comparesWithRaft = !isExercise && timeline.spec.secret !== true && timeline.spec.code?.isOwn !== true;
     const effects = listEventEffects(timeline, step, comparesWithRaft);
-    return { ...describeReason(timeline, event, isSelected, { name, texts }), effects };
-  }, [timeline, step, event, isSelected, isConcealed, isExercise, name, texts]);
+    return { ...describeReason(timeline, event, { name, texts }), effects };
+  }, [timeline, step, event, isConcealed, isExercise, name, texts]);
 
   const violations = isConcealed ? [] : timeline.violations.filter((violation) => violation.step === step);
   const received = step === 0 ? undefined : findReceivedAt(timeline, step);
   const arrival = step === 0 ? null : describeArrival({ timeline, step }, hidden, { texts, name });
   const heading = step === 0 ? null : (arrival ?? told?.title);
-  const outcome = hasOutcome(received, event) ? (told?.outcome ?? null) : null;
+  const outcome = received === undefined ? null : (told?.outcome ?? null);
 
   return (
     <Card isViolation={violations.length > 0}>
@@ -75,7 +68,7 @@ function PausedCard() {
       {told === null && (
         <p className="event-hint">{isConcealed ? texts.workbench.checksHidden : texts.inspector.startHint}</p>
       )}
-      {told !== null && !repeatsHeading(told, heading) && (
+      {told !== null && addsToHeading({ ...told, outcome }, heading) && (
         <p className="event-reason" data-against-raft={told.isAgainstRaft || undefined}>
           {outcome !== null && <b>{outcome}</b>} <strong>{told.reason}</strong>{' '}
           <span className="event-background">{told.background}</span>
@@ -92,12 +85,9 @@ function PausedCard() {
   );
 }
 
-/**
- * Whether a reason only repeats the heading. The sentence of an action such as "The network heals" is its title with a
- * full stop.
- */
-function repeatsHeading({ reason, background }: EventReason, heading: string | null | undefined): boolean {
-  return background === '' && reason.slice(0, -1) === heading;
+/** The sentence of an action such as "The network heals" is only its title with a full stop. */
+function addsToHeading({ outcome, reason, background }: EventReason, heading: string | null | undefined): boolean {
+  return outcome !== null || background !== '' || (reason !== '' && reason.slice(0, -1) !== heading);
 }
 
 function Violations(props: { readonly violations: readonly Violation[]; readonly followsDeparture: boolean }) {

@@ -27,16 +27,12 @@ export function EventPanel() {
   );
 }
 
-/** Tells the event. If a leader steps down before it, that is told too, since it explains why a timer starts. */
 export function EventSentence() {
   const texts = useFeatureTexts(getDebuggerTexts);
   const name = useHostNamer();
   const { timeline, step, event } = useCurrentEvent();
 
-  const earlier = timeline.eventsOf(step).slice(0, event?.i);
-  const stepsDown = earlier.filter(({ fact }) => fact.type === 'RoleChanged' && fact.from === 'leader');
-  const sentences = [...stepsDown, event].map((each) => describeStep({ timeline, step }, texts, name, each));
-  return <p className="insp-why">{sentences.join(texts.betweenSentences)}</p>;
+  return <p className="insp-why">{describeStep({ timeline, step }, texts, name, event)}</p>;
 }
 
 /** What the card leaves out: the event's checks, and the links to its rule and its causes. */

@@ -1,11 +1,19 @@
 import { getGuaranteeCaveatsAt } from '#analysis/broken-rules/deviations.ts';
 import { hasKnownHandlers } from '#engine/cluster/run-traits.ts';
-import type { TraceEvent } from '#engine/cluster/types.ts';
+import type { FactType, TraceEvent } from '#engine/cluster/types.ts';
 import { listStepFacts, listUnusualArrivalFacts } from '#story/facts/step-facts.ts';
+import type { StoryFact } from '#story/facts/types.ts';
 import { findStoryStep } from '#story/rows.ts';
 import { explainEvent } from '#texts/describe/events/decisions.ts';
-import { describeEventInRun, findEditedStep, isToldByItsStep, withRole } from '#texts/describe/story/event-in-run.ts';
+import {
+  describeEventInRun,
+  findEditedStep,
+  findEventLead,
+  isToldByItsStep,
+  withRole,
+} from '#texts/describe/story/event-in-run.ts';
 import { describeFact } from '#texts/describe/story/facts.ts';
+import { describeLead, type HeadlineText } from '#texts/describe/story/headline.ts';
 import type { Texts } from '#texts/texts.ts';
 import type { ExplainedEvent, HostNamer } from '#texts/types.ts';
 import type { Timeline } from '#timeline/timeline.ts';
@@ -54,49 +62,65 @@ export interface EventReason {
 
 const SENTENCE_END = /(?<=\.) |(?<=。)/;
 
-/** Explains an event: by itself if it `isSelected`, and otherwise as standing for its whole step. */
+/** Explains an event. The principal one stands for its step, and leads with the words of the story. */
 export function describeReason(
   timeline: Timeline,
   event: TraceEvent,
-  isSelected: boolean,
   { name, texts }: { readonly name: HostNamer; readonly texts: Texts },
 ): EventReason {
-  const explain = (each: TraceEvent): ExplainedEvent => explainEventInRun(timeline, each, name, texts);
+  const fact = findEventLead(timeline, event);
+  const lead = fact && describeLead(fact, { timeline, name, texts });
+  const cause = fact === null ? undefined : findDecidingEvent(timeline, fact);
+  const own = explainEventInRun(timeline, cause ?? event, name, texts);
+  const outcome = lead?.main ?? own.title + texts.fullStop;
+  const title = outcome.slice(0, -texts.fullStop.length);
+
+  const join = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(texts.betweenSentences);
+  const aside = fact !== null && leavesEventUntold(fact, event) ? own.title + texts.fullStop : '';
 
   const departures = listDepartures(timeline, event.step, texts, name);
   if (departures.length > 0) {
-    const { title, sentence, ruling } = explain(event);
-    const reason = departures.join(texts.betweenSentences);
+    const reason = join(...departures);
     // The sentence of a decision that goes against Raft would say the same again.
-    if (ruling === null) return { title, outcome: null, reason, background: sentence, isAgainstRaft: true };
-    return { title, outcome: title + texts.fullStop, reason, background: '', isAgainstRaft: true };
+    if (lead !== null || own.ruling !== null) return { title, outcome, reason, background: aside, isAgainstRaft: true };
+    return { title, outcome: null, reason, background: own.sentence, isAgainstRaft: true };
   }
 
-  const accepted = isSelected ? null : findAcceptedEntries(timeline, event);
-  const { effect, decision } = accepted ?? { effect: event, decision: event };
-  const { title, sentence } = explain(effect);
-  const decided = explain(decision);
   // Under a changed rule, `why` begins with the event's sentence. Remove it, because `outcome` says the same.
-  const why = decided.ruling?.why.replace(decided.sentence, '').trim();
-  const explanation = why ?? describeAsInStory(timeline, event.step, name, texts) ?? sentence;
+  const why = own.ruling?.why.replace(own.sentence, '').trim();
+  const told = why ?? describeAsInStory(timeline, event.step, name, texts) ?? own.sentence;
+  const added = lead === null ? told : omitLead(told, lead, own, texts);
+  const explanation = aside === '' ? added : join(lead?.reason, aside, why);
 
   const [reason = ''] = explanation.split(SENTENCE_END, 1);
-  const outcome = why === undefined ? null : title + texts.fullStop;
-  return { title, outcome, reason, background: explanation.slice(reason.length).trim(), isAgainstRaft: false };
+  const background = explanation.slice(reason.length).trim();
+  const hasOutcome = lead !== null || why !== undefined;
+  return { title, outcome: hasOutcome ? outcome : null, reason, background, isAgainstRaft: false };
 }
 
-/**
- * Returns the event that stores entries and its reason, the log matching check. Null if the step stores no entries or
- * `event` is about neither. A follower often learns of a commit in the same step, but the entries matter more.
- */
-function findAcceptedEntries(
-  timeline: Timeline,
-  event: TraceEvent,
-): { readonly effect: TraceEvent; readonly decision: TraceEvent } | null {
-  if (event.fact.type !== 'EntriesAppended' && event.fact.type !== 'CommitDecided') return null;
+/** Whether a lead is about something else than the step's vote, election or removal, which the card then adds. */
+function leavesEventUntold({ kind }: StoryFact, { fact: { type } }: TraceEvent): boolean {
+  if (kind === 'splitVote' || kind === 'alreadyWon') return true;
+  return kind === 'acknowledges' && type === 'LogTruncated';
+}
 
-  const events = timeline.eventsOf(event.step);
-  const effect = events.find(({ fact }) => fact.type === 'EntriesAppended');
-  const decision = events.find(({ fact }) => fact.type === 'ConsistencyChecked');
-  return effect === undefined || decision === undefined ? null : { effect, decision };
+/** Returns what an explanation adds to the card's lead, or else the lead's own reason. */
+function omitLead(explanation: string, lead: HeadlineText, { title }: ExplainedEvent, texts: Texts): string {
+  const repeated = [lead.main, title + texts.fullStop];
+  const added = explanation.split(SENTENCE_END).filter((sentence) => !repeated.includes(sentence));
+  return added.join(texts.betweenSentences) || (lead.reason ?? '');
+}
+
+/** The events that explain a fact better than its step's principal event, the best one first. */
+const DECIDING_EVENTS: { readonly [Kind in StoryFact['kind']]?: readonly FactType[] } = {
+  stores: ['ConfigurationAdopted', 'ConsistencyChecked'],
+  follows: ['RoleChanged', 'TermChanged', 'LeaderHeard'],
+  takesSnapshot: ['SnapshotDecided', 'SnapshotTaken'],
+};
+
+function findDecidingEvent(timeline: Timeline, lead: StoryFact): TraceEvent | undefined {
+  const events = timeline.eventsOf(lead.steps[0].step);
+  const types =
+    lead.kind === 'event' && lead.event.type !== 'OrderGiven' ? [lead.event.type] : DECIDING_EVENTS[lead.kind];
+  return types?.flatMap((type) => events.findLast(({ fact }) => fact.type === type) ?? [])[0];
 }

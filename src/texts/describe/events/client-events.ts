@@ -20,8 +20,7 @@ export const clientEventDescribers = {
     const { outcome, result, reason } = finished;
     if (outcome === 'ok' && result !== null) {
       // The result of a plain write only repeats its value.
-      if (finished.operation.kind === 'set' && result.ok)
-        return chooseEventText('operationDone', { operation }, 'writeDone');
+      if (finished.operation.kind === 'set' && result.ok) return chooseEventText('writeDone', { operation });
       return chooseEventText('operationDone', { operation, result: formatCommandResult(result, texts) });
     }
     const values = { operation, reason: texts.reasons[reason] };

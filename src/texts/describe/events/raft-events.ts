@@ -15,16 +15,16 @@ function formatVoteCount({ votes, voters, oldVotes = 0, oldVoters }: VoteCount, 
 /** Describers for the events of elections and log replication. */
 export const raftEventDescribers = {
   RoleChanged: ({ from, to, term, edge }, { texts, isFiredByHand = false }) => {
-    const values = { term, role: texts.roleNames[from] };
+    const values = { term, nextTerm: term + 1, role: texts.roleNames[from] };
     if (to === 'pre-candidate') {
-      const title = edge === 'timesOut' ? 'asksForPreVotes' : 'asksForPreVotesAgain';
-      return chooseEventText(title, values, isFiredByHand ? 'asksForPreVotesByHand' : title);
+      const sentence = edge === 'timesOut' ? 'asksForPreVotes' : 'asksForPreVotesAgain';
+      return chooseEventText('asksForPreVotes', values, isFiredByHand ? 'asksForPreVotesByHand' : sentence);
     }
 
-    if (from === 'leader' && edge === 'discoversNewTerm') return chooseEventText('deposed', values, edge);
-
-    const isTimeout = edge === 'timesOut' || edge === 'timesOutAgain';
-    return isTimeout && isFiredByHand ? chooseEventText(edge, values, 'timesOutByHand') : chooseEventText(edge, values);
+    if (edge === 'stepsDown') return chooseEventText('deposed', values);
+    if (edge === 'discoversNewTerm') return chooseEventText(from === 'leader' ? 'deposed' : edge, values, edge);
+    if (edge === 'wins' || edge === 'discoversLeader') return chooseEventText(edge, values);
+    return chooseEventText('timesOut', values, isFiredByHand ? 'timesOutByHand' : edge);
   },
   VoteDecided: (fact, { name }) =>
     chooseEventText(fact.granted ? 'voteGranted' : 'voteRefused', toTemplateValues(fact, name)),
@@ -67,7 +67,7 @@ export const raftEventDescribers = {
     return chooseEventText('LogTruncated', { indexes, fromIndex, count: length, existingTerm, newTerm: newTerm ?? 0 });
   },
   EntriesAppended: ({ firstIndex, count }, { texts }) =>
-    chooseEventText('EntriesAppended', { indexes: formatIndexRange(firstIndex, firstIndex + count - 1, texts), count }),
+    chooseEventText('EntriesAppended', { indexes: formatIndexRange(firstIndex, firstIndex + count - 1, texts) }),
   CommitDecided: ({ from, to, decision }, { texts }) => {
     if (from === to) {
       const index = decision.rule === 'commitRule' ? decision.values.index : decision.values.leaderCommit;

@@ -1,8 +1,9 @@
 import { US_PER_MS } from '#base/time.ts';
 import { getRaftState } from '#engine/cluster/hosts.ts';
 import type { Fact } from '#engine/cluster/types.ts';
-import type { Statement, StatementOf, StoryFact } from '#story/facts/types.ts';
+import type { Occurrence, Statement, StatementOf, StoryFact } from '#story/facts/types.ts';
 import type { Objection } from '#story/reasons.ts';
+import { getReceived } from '#story/story-step.ts';
 import { fillTemplate } from '../../template.ts';
 import { describeManualEdit } from '../edits.ts';
 import { nameCommand } from '../entry-name.ts';
@@ -309,12 +310,16 @@ function nameMessage(
   return { ...subjects, from: name(from), message: getMessageNoun(message, texts) };
 }
 
-function nameAppended({ entries, isElectionNoOp, isRepeat }: StatementOf<'appends'>, context: FactContext): string {
+function nameAppended(fact: StatementOf<'appends'> & Occurrence, context: FactContext): string {
+  const { entries, isElectionNoOp, isRepeat } = fact;
   const entry = nameIndexes(entries, context);
   if (isElectionNoOp) return fillTemplate(context.entries.noop, { entry });
 
   const command = countEntries(entries) === 1 ? entries.log.entryAt(entries.first)?.command : undefined;
   if (command?.kind === 'configuration') return nameConfiguration(command.configuration, context);
+
+  const client = command?.kind === 'register' ? getReceived(fact.steps[0])?.from : undefined;
+  if (client !== undefined) return fillTemplate(context.entries.session, { client: context.name(client), entry });
 
   if (isRepeat && command !== undefined && context.namesByIndex !== true)
     return fillTemplate(context.entries.again, { command: nameCommand(command, context.texts), entry });

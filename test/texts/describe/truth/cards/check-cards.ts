@@ -2,10 +2,12 @@ import { groupBy } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import { formatAddress } from '#engine/cluster/names.ts';
 import type { Fact, TraceEvent } from '#engine/cluster/types.ts';
-import { describeReason } from '#features/debugger/event/explain-event.ts';
+import { describeReason, explainEventInRun } from '#features/debugger/event/explain-event.ts';
 import { listNotes } from '#story/facts/notes.ts';
 import { findStoryStep } from '#story/rows.ts';
-import { describeEventInRun } from '#texts/describe/story/event-in-run.ts';
+import { describeEventInRun, findEventLead } from '#texts/describe/story/event-in-run.ts';
+import { describeFact } from '#texts/describe/story/facts.ts';
+import { describeLead } from '#texts/describe/story/headline.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import { en } from '../../../../english.ts';
@@ -19,8 +21,8 @@ import { isOrder, REASON_CLAIMS } from './reason-claims.ts';
 
 const { endangered, endangeredSomehow, underRaft } = en.departures;
 
-/** The card of a late or duplicated message has the sentences of its row. */
-const ARRIVAL_CLAIMS = ROW_CLAIMS.map(
+/** A card leads with the words of its row. */
+const LEAD_CLAIMS = ROW_CLAIMS.map(
   ([message, holds]): Claim<EventTruth> => [
     message,
     ({ history, step }, sentence) => holds({ history, steps: [step] }, sentence),
@@ -33,7 +35,7 @@ const BLAME: Claim<EventTruth> = [
 /** This repeats a violation, whose finding truth.slow.test.ts checks. */
 const FACTLESS = [endangeredSomehow];
 
-const checker = new SentenceChecker([...EVENT_CLAIMS, ...REASON_CLAIMS, ...ARRIVAL_CLAIMS, BLAME], FACTLESS);
+const checker = new SentenceChecker([...EVENT_CLAIMS, ...REASON_CLAIMS, ...LEAD_CLAIMS, BLAME], FACTLESS);
 const RAFTS_LEAD_IN = underRaft.replace(/\{\w+\}/g, '').trim();
 
 export interface CardCheck {
@@ -60,7 +62,20 @@ function leadsWithSubject({ received, was, is }: Step, title: string): boolean {
   const appendsCommand =
     received?.message.type === 'ClientRequest' && (is?.log.lastIndex ?? 0) > (was?.log.lastIndex ?? 0);
   const commits = (is?.commitIndex ?? 0) > (was?.commitIndex ?? 0);
-  return !appendsCommand || commits || title.includes(` ${is?.log.lastIndex}`);
+  return !appendsCommand || commits || title.includes(' appends ');
+}
+
+/** A lead is the first part of its row's sentence, or of the event's own. Returns the text with each made whole. */
+function listReadings(text: string, timeline: Timeline, event: TraceEvent): string[] {
+  const fact = findEventLead(timeline, event);
+  if (fact === null) return [text];
+
+  const context = { timeline, name: formatAddress, texts: en };
+  const { main, reason = '' } = describeLead(fact, context);
+  // These count the steps of a whole row, whose check covers them.
+  const whole = fact.kind === 'linksChanged' || fact.kind === 'links' ? '' : describeFact(fact, context);
+  const rest = text.replace(main, '').trim();
+  return [text, `${whole} ${rest.startsWith(reason) ? rest.slice(reason.length) : rest}`];
 }
 
 /** Checks the card of each kind of step, and those of the events within it. */
@@ -69,14 +84,22 @@ export function checkCards(timeline: Timeline, history: History): CardCheck {
   const messages = new Set<string>();
 
   const check = (step: Step, event: TraceEvent, isSelected: boolean): void => {
-    const card = describeReason(timeline, event, isSelected, { name: formatAddress, texts: en });
-    const texts = [`${card.title}.`, card.isAgainstRaft ? card.background : `${card.reason} ${card.background}`];
+    const card = describeReason(timeline, event, { name: formatAddress, texts: en });
+    const texts = [`${card.title}. ${card.isAgainstRaft ? '' : card.reason} ${card.background}`];
     // This sentence stands in for the reason wherever a rule's verdict is not the subject.
     if (isSelected && !card.isAgainstRaft) texts.push(describeEventInRun(timeline, event, formatAddress, en).sentence);
-    const sentences = texts.flatMap((text) => checker.read(text.replace(`${RAFTS_LEAD_IN} `, '').trim()));
-    for (const { message } of sentences) messages.add(message);
+    // The command line and the search have the event's own words.
+    const own = explainEventInRun(timeline, event, formatAddress, en);
+    if (isSelected) texts.push(card.isAgainstRaft ? `${own.title}.` : `${own.title}. ${own.sentence}`);
 
-    const found = checker.findProblems(sentences, { history, step });
+    const found = texts.flatMap((text) => {
+      const readings = listReadings(text.replace(`${RAFTS_LEAD_IN} `, ''), timeline, event).map((each) =>
+        checker.read(each.replace(/ +/g, ' ').trim()),
+      );
+      for (const { message } of readings.flat()) messages.add(message);
+      const verdicts = readings.map((sentences) => checker.findProblems(sentences, { history, step }));
+      return verdicts.sort((a, b) => a.length - b.length)[0] ?? [];
+    });
     if (!isSelected && !leadsWithSubject(step, card.title)) found.push(`leads with a side issue: ${card.title}`);
     // A replay under Raft’s rules would still make a forced decision.
     const isForced = history.spec.actions.some(({ action }) => action.do === 'decide' || isOrder(action, 'Decide'));

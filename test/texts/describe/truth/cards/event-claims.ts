@@ -143,8 +143,8 @@ const NETWORK = [
   ),
   on('MessageDelayed', [titles.MessageDelayed, said.MessageDelayed]),
   on('MessageShortened', [said.shortenedToNothing], ({ fact }) => fact.keep === 0),
-  on('LinkCut', [titles.LinkCut, said.LinkCut], ({ step, n }) => isCut(step, n('from'), n('to'))),
-  on('LinkHealed', [titles.LinkHealed, said.LinkHealed], ({ step, n }) => !isCut(step, n('from'), n('to'))),
+  on('LinkCut', [titles.LinkCut], ({ step, n }) => isCut(step, n('from'), n('to'))),
+  on('LinkHealed', [titles.LinkHealed], ({ step, n }) => !isCut(step, n('from'), n('to'))),
   on(
     'Partitioned',
     [titles.Partitioned, said.Partitioned],
@@ -196,7 +196,7 @@ const HOSTS = [
   on('DiskWiped', [titles.DiskWiped, said.DiskWiped], ({ is }) => is.currentTerm === 0 && is.log.lastIndex === 0),
   on('OrderGiven', [titles.commandGiven], ({ step }) => step.after?.state.kind === 'client'),
   on('OrderGiven', [titles.OrderGiven, said.OrderGiven, titles.editOrdered], ({ step }) => step.action?.do === 'tell'),
-  on('ActionIgnored', [titles.commandNotSent, said.commandNotSent], ({ step }) =>
+  on('ActionIgnored', [titles.commandNotSent], ({ step }) =>
     step.hosts.every(({ up, address }) => !up || findServer(step, address)?.role !== 'leader'),
   ),
   on(
@@ -220,11 +220,10 @@ const countsAs =
 
 const ELECTIONS = [
   on('TermChanged', [titles.TermChanged], ({ was, n }) => was.currentTerm <= n('from')),
-  on('RoleChanged', [titles.asksForPreVotes, said.asksForPreVotes], ({ fact }) => fact.to === 'pre-candidate'),
   on(
     'RoleChanged',
-    [titles.asksForPreVotesAgain],
-    ({ was, fact }) => was.role !== 'follower' && fact.to === 'pre-candidate',
+    [titles.asksForPreVotes, said.asksForPreVotes],
+    ({ fact, n }) => fact.to === 'pre-candidate' && n('nextTerm') === fact.term + 1,
   ),
   on('RoleChanged', [said.asksForPreVotesAgain], (told) => isPreCandidate(told) && told.was.role !== 'follower'),
   on('RoleChanged', [said.asksForPreVotesByHand], (told) => told.fact.to === 'pre-candidate' && isByHand(told)),
@@ -234,13 +233,12 @@ const ELECTIONS = [
     [said.timesOut],
     (told) => campaigns(told) && has(told.step, { type: 'TimerFired', byHand: false }),
   ),
-  on('RoleChanged', [titles.timesOutAgain], (told) => campaigns(told) && told.was.role === 'candidate'),
   on('RoleChanged', [said.timesOutAgain], (told) => campaigns(told) && told.was.role === 'candidate'),
   on('RoleChanged', [said.timesOutByHand], (told) => campaigns(told) && isByHand(told)),
   on('RoleChanged', [said.winsPreVotes], (told) => campaigns(told) && told.fact.from === 'pre-candidate'),
   on(
     'RoleChanged',
-    [titles.toldToStand, said.toldToStand],
+    [said.toldToStand],
     (told) => campaigns(told) && told.step.received?.message.type === 'TimeoutNowRequest',
   ),
   on('RoleChanged', [titles.wins], ({ step }) => wins(step)),
@@ -261,11 +259,10 @@ const ELECTIONS = [
     [said.discoversNewTerm],
     ({ was, n, sentence }) => was.currentTerm < n('term') && was.role === sentence.words['role'],
   ),
-  on('RoleChanged', [titles.stepsDown], ({ was, is }) => was.role === 'leader' && is.role !== 'leader'),
   on('VoteDecided', [titles.voteGranted], ({ step, n }) => receives(step, n('candidate')) && agrees(step)),
   on('VoteDecided', [titles.voteRefused], ({ step, n }) => receives(step, n('candidate')) && !agrees(step)),
-  on('PreVoteDecided', [titles.preVoteGranted, said.preVoteGranted], ({ step }) => agrees(step)),
-  on('PreVoteDecided', [titles.preVoteRefused, said.preVoteRefused], ({ step }) => !agrees(step)),
+  on('PreVoteDecided', [titles.preVoteGranted], ({ step }) => agrees(step)),
+  on('PreVoteDecided', [titles.preVoteRefused], ({ step }) => !agrees(step)),
   on('VoteCounted', [titles.voteCounted, said.voteCounted], countsAs(false, true)),
   on('VoteCounted', [titles.ownVoteCounted, said.ownVoteCounted], countsAs(true, true)),
   on('VoteCounted', [titles.refusalCounted, said.refusalCounted], countsAs(false, false)),
@@ -332,7 +329,7 @@ const LOGS = [
   ),
   on('LeaderHeard', [titles.LeaderHeard, said.LeaderHeard], ({ is, n }) => is.leaderId === n('leader')),
   on('EntriesDurable', [titles.EntriesDurable, said.EntriesDurable]),
-  on('EntriesAppended', [titles.EntriesAppended, said.EntriesAppended], (told) =>
+  on('EntriesAppended', [titles.EntriesAppended], (told) =>
     isRange(told, told.fact.firstIndex, told.fact.firstIndex + told.fact.count - 1),
   ),
   on('CommitDecided', [titles.notCommitted, said.notCommitted], ({ fact }) => fact.from === fact.to),
@@ -387,7 +384,7 @@ const CLIENTS = [
   on('CommandRefused', [said.refusedWithoutLeader], ({ was }) => was.role !== 'leader' && was.leaderId === null),
   on('CommandRefused', [said.refusedByFollower], ({ was, n }) => was.role !== 'leader' && was.leaderId === n('leader')),
   on('OrderRefused', [titles.OrderRefused, said.OrderRefused]),
-  on('OperationStarted', [titles.OperationStarted, said.OperationStarted], ({ fact, sentence }) =>
+  on('OperationStarted', [titles.OperationStarted], ({ fact, sentence }) =>
     namesOperation(sentence.words['operation'], fact.operation),
   ),
   on('OperationRedirected', [titles.OperationRedirected, said.OperationRedirected], ({ step, n }) =>
@@ -395,9 +392,7 @@ const CLIENTS = [
   ),
   on('OperationRetried', [titles.OperationRetried, said.OperationRetried], ({ step, n }) => sends(step, {}, n('to'))),
   on('OperationRests', [titles.OperationRests, said.OperationRests], (told) => isReason(told, told.fact.reason)),
-  on('OperationFinished', [titles.operationDone, said.writeDone, said.operationDone], (told) =>
-    endsAs(told, { outcome: 'ok' }),
-  ),
+  on('OperationFinished', [titles.operationDone, titles.writeDone], (told) => endsAs(told, { outcome: 'ok' })),
   on(
     'OperationFinished',
     [titles.operationFailed, said.operationFailed],

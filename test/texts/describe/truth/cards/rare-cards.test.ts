@@ -52,7 +52,7 @@ test('the cards that random runs do not produce are true', async () => {
 
 function readCards(timeline: Timeline, step: number, type: Fact['type'], name: HostNamer): string[] {
   const events = timeline.eventsOf(step).filter(({ fact }) => fact.type === type);
-  return events.map((event) => describeReason(timeline, event, true, { name, texts: en }).reason);
+  return events.map((event) => describeReason(timeline, event, { name, texts: en }).reason);
 }
 
 test('the cards of the start say what each host starts as', () => {
