@@ -35,17 +35,12 @@ function LineWithChanges({ original, ...props }: Props & { readonly original: Br
   return <Line {...props} changes={useReceivedChanges(original)} />;
 }
 
-/** Returns the words that say which run this is. They stand only where the notes enter it. */
-function useRunIntroduction({ index, runs }: Props, changes: string | null): string {
+/** Returns what a reply has changed or, at the first note, the run's unusual settings. */
+function useRunIntroduction(index: number, changes: string | null): string {
   const { texts, localize } = useTextContext();
   const scenario = useAppState((state) => state.scenario);
-  const { id, name, parent } = useAppState(getCurrentBranch);
   if (changes !== null) return texts.reader.changed(changes);
-  if (index > 0) {
-    const isSameRun = runs[index - 1]?.branch?.id === id;
-    if (isSameRun) return '';
-    return parent === null ? texts.reader.inOriginal : texts.reader.inRun(name);
-  }
+  if (index > 0) return '';
 
   const { received } = texts.branches;
   const preset = findMatchingPreset(scenario.raft);
@@ -63,7 +58,7 @@ function Line({ index, runs, changes }: Props & { readonly changes: string | nul
   const notes = useAppState((state) => state.notes);
   const story = useAppState(narrator.peek);
   const violation = useAppState(({ cursor }) => findWorstViolation(timeline.violations, cursor.step) ?? null);
-  const introduction = useRunIntroduction({ index, runs }, changes);
+  const introduction = useRunIntroduction(index, changes);
 
   const room = LINE_LENGTHS[isSmallScreen(useLayout().screen) ? 'small' : 'large'];
   const share = useAppState(({ language }) => (language === 'en' ? 1 : WIDE_CHARACTER_SHARE));

@@ -18,6 +18,4 @@ export const reader = {
   before: 'So far, in short: ',
   since: (number: number) => `Since note ${number}, in short: `,
   changed: (changes: string) => `The run was changed. ${changes}`,
-  inOriginal: 'This is the original run.',
-  inRun: (name: string) => `This is the run “${name}”.`,
 };

@@ -19,6 +19,4 @@ export const reader: Texts['reader'] = {
   before: '此前的要点：',
   since: (number) => `第 ${number} 条留言之后的要点：`,
   changed: (changes) => `这次运行有改动。${changes}`,
-  inOriginal: '这是原来的运行。',
-  inRun: (name) => `这是“${name}”这次运行。`,
 };
