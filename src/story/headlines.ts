@@ -140,7 +140,7 @@ export function getCopyReceivers(fact: CopyFact, timeline: Timeline): readonly A
   });
 
   const receivers = step.hosts.filter((host) => {
-    const lacksEntries = (getRaftState(host)?.log.lastIndex ?? 0) < entries.last;
+    const lacksEntries = (getRaftState(host)?.log.lastIndex ?? 0) < entries.first;
     return host.address === step.host || (targets.includes(host.address) && lacksEntries);
   });
   return receivers.length > 1 && receivers.length === all.length ? 'all' : receivers.map(({ address }) => address);

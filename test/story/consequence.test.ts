@@ -109,12 +109,27 @@ it.each([
   expect(sentences.join(' ')).toContain(words);
 });
 
-it('tells the latest leader before a note, and no restart that is old news', () => {
-  const timeline = playLink(RUNS.faults, 1161);
-  const note = { text: 'Look', fingerprint: '', cursor: { step: timeline.steps, atUs: 1_161_000 } };
-  expect(describeLeadUp({ timeline, note, afterStep: 0, maxLength: 190 }, contextOf(timeline)).join(' ')).toBe(
-    'The network splits: S1 | S2, S3. S2 wins term 2. The network heals. S2 crashes.',
-  );
+describe('the line before a note', () => {
+  function readLine(timeline: Timeline, maxLength = 190): string {
+    const note = { text: 'Look', fingerprint: '', cursor: { step: timeline.steps, atUs: timeline.endUs } };
+    return describeLeadUp({ timeline, note, afterStep: 0, maxLength }, contextOf(timeline)).join(' ');
+  }
+
+  it('tells the latest leader, and the past fault that has changed it', () => {
+    expect(readLine(playLink(RUNS.faults, 1161))).toBe(
+      'The network splits: S1 | S2, S3. S2 wins term 2. The network heals. S2 crashes.',
+    );
+  });
+
+  it.each([30, 50, 70, 190])('leaves no server crashed that runs, in %i characters', (maxLength) => {
+    const line = readLine(playLink('servers=3&do=crash-S3@400ms,restart-S3@500ms,set-x-1@600ms', 700), maxLength);
+    expect(line.includes('S3 crashes')).toBe(line.includes('S3 restarts'));
+  });
+
+  it('tells both winners of one term', () => {
+    const run = 'servers=3&break=voteTwice&do=time-out-S1@20ms,time-out-S2@21ms';
+    expect(readLine(playLink(run, 600))).toMatch(/S\d wins term 1\. .*S\d wins term 1\./);
+  });
 });
 
 describe('the deciding steps of a request', () => {

@@ -90,7 +90,7 @@ export function listOwnBrokenRules(state: AppState, original: Branch): ReturnTyp
   return getVisibleBrokenRules(state.scenario).filter((rule) => !before.includes(rule));
 }
 
-/** The headline names only this many of the user's most recent changes. */
+/** The headline names only this many of the user's changes: wiped disks, and then the most recent. */
 const MAX_NAMED_CHANGES = 3;
 
 function describeOwnActions(state: AppState, own: readonly AppliedAction[], { texts, name }: TextContext): string[] {
@@ -106,9 +106,12 @@ function describeOwnActions(state: AppState, own: readonly AppliedAction[], { te
     }));
 
   // A repeated command is named once.
-  const changes = nameChanges(past, { texts, name, serverCount: spec.servers }).map(({ text }) => text);
-  const named = [...new Set(changes.slice(-MAX_NAMED_CHANGES))];
-  const unnamed = new Set(changes.filter((change) => !named.includes(change)));
+  const changes = nameChanges(past, { texts, name, serverCount: spec.servers });
+  // A wiped disk voids Raft's guarantees, so it explains a violation where no later change does.
+  const isWipe = ({ first }: (typeof changes)[number]): boolean => first.action.do === 'wipe';
+  const kept = changes.toSorted((a, b) => Number(isWipe(a)) - Number(isWipe(b))).slice(-MAX_NAMED_CHANGES);
+  const named = [...new Set(changes.filter((change) => kept.includes(change)).map(({ text }) => text))];
+  const unnamed = new Set(changes.map(({ text }) => text).filter((text) => !named.includes(text)));
   return unnamed.size === 0 ? named : [...named, texts.scenePlayback.moreChanges(unnamed.size)];
 }
 

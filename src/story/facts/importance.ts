@@ -1,5 +1,5 @@
 import { Consequence, getEventConsequence, getViolationConsequence } from '../consequence.ts';
-import { isWrongStep, type StoryStep } from '../story-step.ts';
+import { type EntrySpan, isWrongStep, type StoryStep } from '../story-step.ts';
 import type { Statement, StoryFact } from './types.ts';
 
 /** Whether a fact is worth a headline. It also decides among facts of no consequence. */
@@ -68,10 +68,16 @@ export function getImportance(statement: Statement): number {
   }
 }
 
+/** A read that runs twice does no harm. */
+function isRead({ log, last }: EntrySpan): boolean {
+  const command = log.entryAt(last)?.command;
+  return command?.kind === 'client' && command.operation.kind === 'get';
+}
+
 function getOwnConsequence(statement: Statement): number {
   if (statement.kind === 'event') return getEventConsequence(statement.event);
   if (statement.kind === 'withholdsCommit' && statement.cause !== 'cannotKnow') return Consequence.entry;
-  if (statement.kind === 'appends' && statement.isRepeat) return Consequence.entry;
+  if (statement.kind === 'appends' && statement.isRepeat && !isRead(statement.entries)) return Consequence.entry;
   if (statement.kind === 'hostFault' && statement.type === 'DiskWiped') return Consequence.entry;
   return TURNING_POINTS[statement.kind] ?? Consequence.none;
 }

@@ -44,7 +44,7 @@ const whys = {
     '{who} would vote for {candidateId}, but it either heard from a leader or restarted [[{sinceContactUs} ago. That is less than an election timeout ({electionTimeoutUs})||less than an election timeout ago]], so a leader may still be active, and an election would only disrupt it.',
   leaderRefusesPreVote: '{who} is the leader itself, so it does not support a new election.',
   wouldVote:
-    '{who} has not heard from a leader for a full election timeout, and {candidateId}’s log is at least as up to date as its own. So it would vote for {candidateId}. Granting a pre-vote does not change {who}’s state.',
+    '{who} has not heard from a leader for the minimum election timeout, and {candidateId}’s log is at least as up to date as its own. So it would vote for {candidateId}. Granting a pre-vote does not change {who}’s state.',
   votesAreForgotten:
     '{who} lost its disk. It may have voted in any term, and may have held committed entries, so it does not vote until it has caught up with a leader that has committed an entry in its own term.',
   voteMayBeForgotten:

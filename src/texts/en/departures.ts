@@ -17,7 +17,7 @@ const uncertain = {
   leaderWorks:
     'As far as {who} knows, there was a leader [[{sinceContactUs} ago. That is less than an election timeout ({electionTimeoutUs})||less than an election timeout ago]].',
   wouldVote:
-    '{who} has not heard from a leader for a full election timeout, and {candidateId}’s log is at least as up to date as its own.',
+    '{who} has not heard from a leader for the minimum election timeout, and {candidateId}’s log is at least as up to date as its own.',
   candidateDisturbs:
     'As far as {who} knows, there was a leader [[{sinceContactUs} ago. That is less than an election timeout ({electionTimeoutUs})||less than an election timeout ago]]. {who} ignores both the candidate and its term.',
   previousEntryMatches:

@@ -124,7 +124,7 @@ const conditions = {
   ballotImpossible: '{voter} cannot grant its {vote}.',
   ownVote: '{server} has written its own vote to its disk.',
   ownVoteUnwritten: '{server}’s own vote is not on its disk yet.',
-  noContact: '{voter} has not heard from a leader for a full election timeout.',
+  noContact: '{voter} has not heard from a leader for the minimum election timeout.',
   contact:
     '{voter} heard from a leader [[{sinceContactUs} ago||recently]], so it ignores candidates until an election timeout[[ ({electionTimeoutUs})]] has passed.',
   restartContact:

@@ -121,7 +121,7 @@ const conditions = {
   ballotImpossible: '{voter} 不能给出{vote}。',
   ownVote: '{server} 自己的选票已落盘。',
   ownVoteUnwritten: '{server} 自己的选票尚未落盘。',
-  noContact: '{voter} 已有一个选举超时没有听到领导者。',
+  noContact: '{voter} 已有一个最短选举超时没有听到领导者。',
   contact:
     '{voter} [[在 {sinceContactUs} 之前||最近]]听到过领导者，所以一个选举超时[[ ({electionTimeoutUs}) ]]过去之前，它不理会候选人。',
   restartContact: '重启之后，{voter} 在一个选举超时[[ ({electionTimeoutUs}) ]]内不理会候选人，因为可能有租约依赖它。',

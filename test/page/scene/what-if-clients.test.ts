@@ -101,10 +101,12 @@ it('names the broken promise, and does not say that the requests are as without 
   seekToStop(1);
   performActions({ do: 'crash', server: 1 }, { do: 'crash', server: 3 }, { do: 'wipe', server: 2 });
   performActions({ do: 'restart', server: 2 });
+  performActions({ do: 'pause', server: 4 }, { do: 'resume', server: 4 });
 
-  const { main, below } = at(readWhatIf().slice(-1), 0);
+  const { above, main, below } = at(readWhatIf().slice(-1), 0);
   expect(main).toBe(en.scenePlayback.outcomes.violated(en.invariants.acknowledgedStays.title));
   expect(below).not.toContain(en.requests.changes.none);
+  expect(above).toContain('wipe S2’s disk');
 });
 
 it('compares a what-if under another rule with the scene itself', async () => {

@@ -67,7 +67,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
 
   preVoteAsk: 'PreVote: before a server starts an election, it asks who would vote for it. Its term does not change.',
   preVoteGrant:
-    'A server says yes if the candidate’s log is up to date and it has not heard from a leader for a full election timeout.',
+    'A server says yes if the candidate’s log is up to date and it has not heard from a leader for the minimum election timeout.',
   preVoteWin: 'If a majority says yes, the election starts.',
   quorumLost: 'CheckQuorum: a leader steps down if it has not heard from a majority for a full election timeout.',
   emptied: 'A server that lost its disk does not vote until it has caught up with a leader.',
