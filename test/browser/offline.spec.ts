@@ -137,7 +137,8 @@ test('a new version waits until the lecture is over', { tag: '@release' }, async
     for (const [, file = ''] of scenes) host.changed.set(file, null);
   });
   await test.step('the run continues, with chunks that were not requested before', async () => {
-    await page.getByRole('link', { name: en.topbar.scenes }).click();
+    await page.getByRole('link', { name: en.topbar.places.learn }).click();
+    await page.getByRole('link', { name: en.topbar.scenes, exact: true }).click();
     await page.getByRole('searchbox').fill('lease');
     await page.getByRole('button', { name: 'Figure 6.3: a lease', exact: true }).click();
     await expect(page.locator('.topbar-title')).toHaveText('Figure 6.3: a lease');

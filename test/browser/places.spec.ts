@@ -62,7 +62,7 @@ for (const where of sampleCases(['served', 'from a disk'], 2, 'release')) {
   });
 }
 
-test('the top bar shows Learn, Scenes, Teach, Tools, Share and Menu from the first render, and replays an early click', {
+test('the top bar shows Learn, Teach, Share and Menu from the first render, and replays an early click', {
   tag: '@release',
 }, async ({ page }) => {
   let release = (): void => undefined;
@@ -78,9 +78,7 @@ test('the top bar shows Learn, Scenes, Teach, Tools, Share and Menu from the fir
   const ways = page.getByRole('navigation', { name: topbar.region }).locator('> *');
   await expect(ways.filter({ hasText: /\w/, visible: true })).toHaveText([
     topbar.places.learn,
-    topbar.scenes,
     topbar.places.teach,
-    topbar.tools,
     topbar.share,
     topbar.more,
   ]);
@@ -97,7 +95,7 @@ test('the top bar shows Learn, Scenes, Teach, Tools, Share and Menu from the fir
   await expect(page.locator('.cluster-drawing')).toBeVisible();
 });
 
-test('the menu of tools opens each of them', async ({ page }) => {
+test('the menu’s group of tools opens each of them', async ({ page }) => {
   await page.goto('./#/teach');
   for (const [item, shows] of [
     [searchLabels.page, '.place-experiment .place-sides'],
@@ -105,8 +103,8 @@ test('the menu of tools opens each of them', async ({ page }) => {
     [topbar.places.diagnose, '.diagnose-opening'],
     [en.menus.editCode, '.cm-editor'],
   ] as const) {
-    await page.getByRole('button', { name: topbar.tools }).click();
-    await expect(page.getByRole('menu', { name: topbar.tools }).getByRole('menuitem')).toHaveCount(4);
+    await page.getByRole('button', { name: topbar.more, exact: true }).click();
+    await page.getByRole('menuitem', { name: topbar.tools }).click();
     await page.getByRole('menuitem', { name: item }).click();
     await expect(page.locator(shows).first()).toBeVisible();
   }

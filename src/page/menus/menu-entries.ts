@@ -23,7 +23,7 @@ const MAX_COMPACT_ENTRIES_BY_KIND: Partial<Record<MenuTarget['kind'], number>> =
 
 interface MenuOptions {
   readonly isSmall?: boolean;
-  /** The ids of the commands that the top bar shows, and `tools` for its menu. The main menu has the others. */
+  /** The ids of the commands that the top bar shows. The main menu has the others. */
   readonly inTopBar?: readonly string[];
 }
 
@@ -33,8 +33,7 @@ export function buildMenuEntries(
   { isSmall = false, inTopBar = [] }: MenuOptions = {},
 ): readonly MenuEntry[] {
   const commands = listCommands(target, context);
-  if (target.kind === 'page')
-    return target.menu === 'tools' ? listSection(commands, 'tools') : buildMainMenu(commands, context, inTopBar);
+  if (target.kind === 'page') return buildMainMenu(commands, context, inTopBar);
 
   const pick = (form: UiCommand['contextMenu']): MenuEntry[] =>
     foldGroups(
@@ -62,11 +61,12 @@ function buildMainMenu(
   inTopBar: readonly string[],
 ): MenuEntry[] {
   const { headings } = context.texts.menus;
-  const isNarrow = !inTopBar.includes('tools');
+  const { screen } = context.store.viewport;
+  const isPhone = screen === 'phone' || screen === 'sideways';
   // The menu has no room for both Learn and Scenes, and the page Learn leads to the scenes.
   const omitted = inTopBar.includes('place.learn') ? inTopBar : [...inTopBar, 'scenes'];
   const offered = commands.filter(
-    ({ id, needsLargeScreen = false }) => !omitted.includes(id) && !(isNarrow && needsLargeScreen),
+    ({ id, needsLargeScreen = false }) => !omitted.includes(id) && !(isPhone && needsLargeScreen),
   );
 
   const sections = (['run', 'app'] as const).flatMap((section) =>
@@ -74,7 +74,6 @@ function buildMainMenu(
       index === 0 ? { ...entry, heading: headings[section] } : entry,
     ),
   );
-  if (!isNarrow) return sections;
 
   const entries = listSection(offered, 'tools');
   const tools = entries.length > 0 ? [{ id: 'tools', label: context.texts.topbar.tools, entries }] : [];

@@ -45,7 +45,7 @@ export function describeMenuTarget(target: MenuTarget, context: CommandContext):
     case 'command':
       return texts.commandHistory.ofCommand;
     case 'page':
-      return target.menu === 'tools' ? texts.topbar.tools : menus.page;
+      return menus.page;
     case 'speed':
       return menus.speed;
     case 'actions':

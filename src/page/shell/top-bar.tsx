@@ -19,17 +19,18 @@ import { getCurrentNamer, usePageTitle, useScenarioTitle, useTexts } from '../st
 import type { AppState } from '../store/types.ts';
 import { openMenu } from '../store/view/open-menu.ts';
 import { leavePlaylist } from '../store/view/page-actions.ts';
-import { closeRoute, formatRouteHash, isLibraryRoute, LIBRARY_PART, openRoute, useRoute } from '../store/view/route.ts';
+import { closeRoute, formatRouteHash, openRoute, useRoute } from '../store/view/route.ts';
 import { dockShare } from '../store/view/view-actions.ts';
-import type { MenuTarget, RouteName } from '../store/view/view-types.ts';
+import type { RouteName } from '../store/view/view-types.ts';
 import { NotRaftWarning, useRaftWarning } from './not-raft.tsx';
 import { DebugButton, WorkspaceSwitch } from './workspace-switch.tsx';
 
 const HOME_HASH = '#/';
+const LINKED_ROUTES = ['learn', 'teach'] as const;
 
-function openMenuBelow(target: MenuTarget, { currentTarget }: MouseEvent): void {
+function openMainMenu({ currentTarget }: MouseEvent): void {
   const { right, bottom } = currentTarget.getBoundingClientRect();
-  openMenu(target, { x: right, y: bottom });
+  openMenu({ kind: 'page' }, { x: right, y: bottom });
 }
 
 /** Leaves clicks that open a new tab or window to the browser. */
@@ -81,7 +82,7 @@ function getListControls(state: AppState): 'position' | 'arrows' | null {
   return position.list.length > 1 ? 'arrows' : 'position';
 }
 
-/** Shows the current title, the switch, the navigation links, the menu of tools, the share button and the main menu. */
+/** Shows the current title, the switch, the navigation links, the share button and the main menu. */
 export function TopBar() {
   const { topbar } = useTexts();
   const pageTitle = usePageTitle();
@@ -132,14 +133,6 @@ export function TopBar() {
       {currentRoute === undefined && hasSwitch && <WorkspaceSwitch />}
       <nav aria-label={topbar.region}>
         <PageLinks />
-        <Button
-          className="topbar-tools"
-          data-command="tools"
-          aria-haspopup="menu"
-          onClick={(event) => openMenuBelow({ kind: 'page', menu: 'tools' }, event)}
-        >
-          {topbar.tools} <Icon name="down" size={14} />
-        </Button>
         {(currentRoute !== undefined || side === 'cover') && <LegendButton />}
         {currentRoute === undefined && !hasSwitch && <DebugButton />}
         <ShareButton />
@@ -160,7 +153,7 @@ export function HomeLink({ showsName = false }: { readonly showsName?: boolean }
 
 export function MainMenuButton() {
   return (
-    <Button aria-haspopup="menu" onClick={(event) => openMenuBelow({ kind: 'page' }, event)}>
+    <Button aria-haspopup="menu" onClick={openMainMenu}>
       {useTexts().topbar.more}
     </Button>
   );
@@ -188,24 +181,17 @@ function PageLinks() {
   const features = useFeatures();
   const hasStarted = useHasStarted();
 
-  const isLibrary = current !== null && isLibraryRoute(current);
-  const links = [
-    {
-      id: 'place.learn',
-      route: 'learn',
-      part: '',
-      label: topbar.places.learn,
-      isCurrent: current?.place === 'learn' && !isLibrary,
-    },
-    { id: 'scenes', route: 'learn', part: LIBRARY_PART, label: topbar.scenes, isCurrent: isLibrary },
-    { id: 'place.teach', route: 'teach', part: '', label: topbar.places.teach, isCurrent: current?.place === 'teach' },
-  ] as const;
   // Show all links until the features have loaded, to avoid a layout shift.
-  const shown = links.filter(({ route }) => !hasStarted || features.some(({ slots }) => slots?.[route]));
+  const shown = LINKED_ROUTES.filter((route) => !hasStarted || features.some(({ slots }) => slots?.[route]));
 
-  return shown.map(({ id, route, part, label, isCurrent }) => (
-    <RouteLink key={id} data-command={id} route={route} part={part} aria-current={isCurrent ? 'page' : undefined}>
-      {label}
+  return shown.map((route) => (
+    <RouteLink
+      key={route}
+      data-command={`place.${route}`}
+      route={route}
+      aria-current={route === current?.place ? 'page' : undefined}
+    >
+      {topbar.places[route]}
     </RouteLink>
   ));
 }

@@ -32,7 +32,7 @@ export const links = {
   tooLongForAddress: 'This run is too long for the address bar. To send it, click Share and save it as a file.',
   noPage: (name: string) => `This version of Raftlight has no page “${name}”. Check the link, or ask for a new one.`,
   noScene: (name: string, meant: string | null) =>
-    `There is no scene “${name}”. ${meant === null ? 'Choose one under “Scenes”.' : `Did you mean “${meant}”? You can find it under “Scenes”.`}`,
+    `There is no scene “${name}”. ${meant === null ? 'Choose one under “Scenes” in “Learn”.' : `Did you mean “${meant}”? You can find it under “Scenes” in “Learn”.`}`,
   /** For a handwritten link: reports a part that was ignored, and why. */
   leftOut: 'Part of this link was not recognised and has been ignored: “{written}”.',
   moreLeftOut: '{count} more {count:part was|parts were} also ignored.',

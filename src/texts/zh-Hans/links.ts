@@ -26,7 +26,7 @@ export const links: Texts['links'] = {
   tooLongForAddress: '这次运行太长，地址栏放不下。如需发送，请点击“分享”并保存为文件。',
   noPage: (name) => `这个版本的 Raftlight 没有“${name}”页面。请检查链接，或向对方索取新链接。`,
   noScene: (name, meant) =>
-    `没有名为“${name}”的场景。${meant === null ? '请在“场景”中选择。' : `您是指“${meant}”吗？可在“场景”中找到。`}`,
+    `没有名为“${name}”的场景。${meant === null ? '请在“学习”的“场景”中选择。' : `您是指“${meant}”吗？可在“学习”的“场景”中找到。`}`,
   leftOut: '链接中的“{written}”无法理解，已被略去。',
   moreLeftOut: '另有 {count} 处也被略去。',
   meant: '您是指“{meant}”吗？',

@@ -73,14 +73,23 @@ it('keeps those limits for the processes of every small protocol', async () => {
 });
 
 const MORE = { kind: 'actions', menu: 'improvise' } as const;
-const listIds = (target: MenuTarget, inTopBar = ['tools']) =>
+const listIds = (target: MenuTarget, inTopBar = ['place.learn', 'place.teach']) =>
   collectIds(buildMenuEntries(target, context(), { inTopBar }));
 
-it('has no command in more than one of More, Menu and Tools', () => {
+it('has no command in both More and Menu', () => {
   openDefaultRun({}, 500);
-  const ids = ([MORE, { kind: 'page' }, { kind: 'page', menu: 'tools' }] as const).flatMap((target) => listIds(target));
+  const ids = ([MORE, { kind: 'page' }] as const).flatMap((target) => listIds(target));
   expect(ids).toEqual([...new Set(ids)]);
   expect(listIds(MORE)).toContain('settings');
+});
+
+it('has the tools and the scenes in Menu, and drops entries only on a phone', () => {
+  openDefaultRun({}, 500);
+  expect(listIds({ kind: 'page' })).toEqual(expect.arrayContaining(['scenes', 'editCode', 'searchPage', 'manual']));
+
+  resizeViewport({ ...app().viewport, screen: 'phone' });
+  expect(listIds({ kind: 'page' })).toContain('editCode');
+  expect(listIds({ kind: 'page' })).not.toContain('manual');
 });
 
 it('keeps the released keys of More, and offers its commands on the background too', () => {

@@ -11,7 +11,6 @@ import { en } from '#texts/en/index.ts';
 import { app, openDefaultRun, world } from '../page.tsx';
 
 const MENU = { kind: 'page' } as const;
-const TOOLS = { kind: 'page', menu: 'tools' } as const;
 const MORE = { kind: 'actions', menu: 'improvise' } as const;
 
 beforeEach(() => {
@@ -27,9 +26,9 @@ function listEntries(target: MenuTarget): string[] {
 
 const listPageCommands = () => listCommands({ kind: 'cluster' }, createCommandContext(world(), app()));
 
-it('has at most 23 entries in Menu, More and Tools on a laptop, and the others in the palette', () => {
-  const entries = [MENU, MORE, TOOLS].flatMap(listEntries);
-  expect(entries.length).toBeLessThanOrEqual(23);
+it('has at most 21 entries in Menu and More on a laptop, and the others in the palette', () => {
+  const entries = [MENU, MORE].flatMap(listEntries);
+  expect(entries.length).toBeLessThanOrEqual(21);
 
   for (const id of ['present', 'share', 'script', 'cluster.3', 'messyLogs', 'typeLogs', 'buildRaft', 'symptoms']) {
     const command = listPageCommands().find((other) => other.id === id);

@@ -20,15 +20,17 @@ it('shows a notice while a rule is broken on purpose', async () => {
   await waitFor(() => expect(screen.queryByText(en.topbar.notRaft)).not.toBeInTheDocument());
 });
 
-it.each([
-  ['', en.topbar.places.learn],
-  ['recap', en.topbar.places.learn],
-  ['scenes', en.topbar.scenes],
-  ['elections', en.topbar.scenes],
-])('marks one link on #/learn/%s', (part, name) => {
+it.each(['', 'recap', 'scenes', 'elections'])('marks Learn on #/learn/%s', (part) => {
   openRoute('learn', part);
   render(<TopBar />);
-  expect(screen.getByRole('link', { current: 'page' })).toHaveTextContent(name);
+  expect(screen.getByRole('link', { current: 'page' })).toHaveTextContent(en.topbar.places.learn);
+});
+
+it('has only Learn, Teach, Share and Menu beside the four modes', () => {
+  const { places, share, more, region } = en.topbar;
+  render(<TopBar />);
+  const labels = [...screen.getByRole('navigation', { name: region }).children].map((way) => way.textContent.trim());
+  expect(labels).toEqual([places.learn, places.teach, share, more]);
 });
 
 it('opens sharing and the menu', async () => {

@@ -35,7 +35,7 @@ export const LIBRARY_PART = 'scenes';
 /** The subpage of Teach on which a class is graded. */
 export const GRADING_PART = 'grading';
 
-/** Whether the page belongs to *Scenes* in the top bar: any subpage of Learn but the recap, playlists and symptoms. */
+/** Whether the page belongs to Learn's tab *Scenes*: any subpage but the recap, playlists and symptoms. */
 export function isLibraryRoute({ place, part }: RouteLocation): boolean {
   return place === 'learn' && part !== '' && !/^(recap|playlists|bugs)/.test(part);
 }

@@ -71,7 +71,7 @@ export type MenuTarget =
   | Selection
   | { readonly kind: 'cluster' }
   /** The top bar's main menu, or its menu of tools. */
-  | { readonly kind: 'page'; readonly menu?: 'tools' }
+  | { readonly kind: 'page' }
   | { readonly kind: 'speed' }
   /** The open card of a mark that is not selectable, such as a tally's seat or a table value. */
   | { readonly kind: 'mark'; readonly mark: PointedMark }

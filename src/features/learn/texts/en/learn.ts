@@ -1,5 +1,6 @@
 /** Texts for the library and the recap. */
 export const learn = {
+  course: 'Course',
   all: 'All scenes',
   about: 'Each scene plays out one situation and pauses to explain it.',
   search: 'Find a scene',

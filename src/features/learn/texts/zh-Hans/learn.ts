@@ -1,6 +1,7 @@
 import type { learn as english } from '../en/learn.ts';
 
 export const learn: typeof english = {
+  course: '课程',
   all: '全部场景',
   about: '每个场景演示一种情形，并停下来讲解。',
   search: '查找场景',
