@@ -1,19 +1,20 @@
 import './lectures.css';
-import { type CSSProperties, useSyncExternalStore } from 'react';
+import { type CSSProperties, useEffect, useSyncExternalStore } from 'react';
 import { at } from '#base/assert.ts';
 import { CardMenu } from '#features/learn/card-menu.tsx';
 import { returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { Button } from '#page/controls/button.tsx';
 import { scrollIntoSight } from '#page/input/scrolling.ts';
-import { getLayout } from '#page/layout/use-layout.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { getActiveLecture, getOriginalPosition, openItem, openLecture } from '#page/scene/playlist.ts';
 import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
-import { seekToStop } from '#page/scene/presenting.ts';
-import { getCurrentRun } from '#page/store/current-run.ts';
+import { advanceScene, seekToStop } from '#page/scene/presenting.ts';
+import { getCurrentRun, getOpenSlide } from '#page/store/current-run.ts';
 import { useAppState } from '#page/store/hooks.ts';
+import { getStopAtCursor } from '#page/store/scene/scene-stops.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
+import type { AppState } from '#page/store/types.ts';
 import { openDialog } from '#page/store/view/open-dialog.ts';
 import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { showContents } from '#page/store/view/view-actions.ts';
@@ -38,7 +39,7 @@ interface Row {
 
 const isUnread = ({ progress }: Row): boolean => progress?.isDone !== true;
 
-/** Opens an item where the student has left it, or else at one of its what-ifs. On a small screen, the contents close. */
+/** Closes the contents, and opens an item where the student has left it, or else at one of its what-ifs. */
 async function read({ item, index, progress }: Row, whatIf?: ClassWhatIf): Promise<void> {
   const state = appStore.getState();
   if (getOriginalPosition(state, state.linkOptions)?.index !== index) {
@@ -50,24 +51,44 @@ async function read({ item, index, progress }: Row, whatIf?: ClassWhatIf): Promi
     seekToStop(progress.stop - 1);
   }
 
-  if (getLayout(state).shell === 'feature') showContents(false);
+  showContents(false);
   if (whatIf !== undefined) await goToWhatIf(whatIf);
 }
 
-/** The contents on a small screen, in place of the run. */
-export function ContentsScreen() {
+/** Opens an item. A scene plays to its first stop, so that the student need not press a second *Start*. */
+async function start(row: Row): Promise<void> {
+  await read(row);
+  const state = appStore.getState();
+  if (state.cursor.step === 0 && getOpenSlide(state) === null && getStopAtCursor(state) === null) await advanceScene();
+}
+
+/** Whether a key or a command has done something that the contents would hide. */
+function hasUsedRun(state: AppState, before: AppState): boolean {
+  return (
+    state.cursor.step !== before.cursor.step ||
+    (state.playing && !before.playing) ||
+    state.panes !== before.panes ||
+    state.scriptDraft !== before.scriptDraft ||
+    state.linkOptions.mode !== before.linkOptions.mode
+  );
+}
+
+/** A lecture's title page, in place of the run. */
+export default function ContentsScreen() {
+  useEffect(() => appStore.subscribe((state, before) => hasUsedRun(state, before) && showContents(false)), []);
+
   return (
     <>
       <ScreenBar start="Raftlight" />
       <main className="contents-screen">
-        <Contents hasContinue />
+        <Contents />
       </main>
     </>
   );
 }
 
 /** The items of the open lecture, with the student's ticks and the what-ifs from class. */
-export default function Contents({ hasContinue = false }: { readonly hasContinue?: boolean }) {
+function Contents() {
   const { lectures, dialogs, playlists, scenePlayback } = useFeatureTexts(getLectureTexts);
   const lecture = useAppState(getActiveLecture);
   const name = useAppState(({ language }) => getLectureName(lecture, language));
@@ -80,16 +101,15 @@ export default function Contents({ hasContinue = false }: { readonly hasContinue
   const hasBegun = rows.some(({ progress }) => progress !== undefined && (progress.isDone || progress.stop > 0));
   const unread = rows.filter(isUnread);
   // A student who has skipped ahead goes on from there.
-  const next = unread.find(({ index }) => hasContinue && index >= (openIndex ?? 0)) ?? unread[0] ?? rows[0];
+  const next = unread.find(({ index }) => index >= (openIndex ?? 0)) ?? unread[0] ?? rows[0];
   const slides = lecture.list.filter(({ slide }) => slide !== undefined).length;
   const whatIfs = lecture.list.flatMap((item) => item.whatIfs ?? []).length;
-  const current = (hasContinue ? next?.index : openIndex) ?? -1;
-  const offersContinue = hasContinue || (hasBegun && doneCount < rows.length && next?.index !== openIndex);
+  const current = next?.index ?? -1;
 
   return (
     <nav className="pane lecture-contents" aria-label={lectures.contents}>
       <header>
-        <h2>{name}</h2>
+        <h1>{name}</h1>
         <CardMenu name={name}>
           <FeatureSlot at="scenes" name={name} lecture={lecture} />
           <Button variant="quiet" onClick={() => void withEditor((editor) => editor.editCopy(lecture))}>
@@ -114,16 +134,16 @@ export default function Contents({ hasContinue = false }: { readonly hasContinue
         </div>
       )}
       <LecturerLine lecture={lecture} />
+      {next !== undefined && (
+        <Button variant="primary" onClick={() => void start(next)}>
+          {hasBegun || next.index > 0 ? scenePlayback.goOn : scenePlayback.start}
+        </Button>
+      )}
       <ol>
         {groupItems(lecture.list).map(({ start, end }) => (
           <ContentsRow key={start} pages={rows.slice(start, end)} isCurrent={current >= start && current < end} />
         ))}
       </ol>
-      {offersContinue && next !== undefined && (
-        <Button variant={hasContinue ? 'primary' : 'secondary'} onClick={() => void read(next)}>
-          {hasBegun || next.index > 0 ? scenePlayback.goOn : scenePlayback.start}
-        </Button>
-      )}
     </nav>
   );
 }

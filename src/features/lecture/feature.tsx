@@ -13,14 +13,13 @@ import { withScriptRuntime } from '#page/script/open.ts';
 import { toScenarioWithActions } from '#page/store/branches/scenario-actions.ts';
 import { replayBlockedReason } from '#page/store/command.ts';
 import { getCurrentRun, isShownToOthers } from '#page/store/current-run.ts';
-import type { Feature, FeatureSlotProps, LayoutNeeds } from '#page/store/feature.ts';
+import type { Feature, FeatureSlotProps } from '#page/store/feature.ts';
 import { useAppState } from '#page/store/hooks.ts';
 import { currentTimeline, isEmbedded, isPresentationMode } from '#page/store/selectors.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts, useTexts } from '#page/store/texts.ts';
 import type { AppState, Place } from '#page/store/types.ts';
 import { findSavedLectureElement } from '#page/store/view/page-url.ts';
-import { isDebuggerShown } from '#page/store/view/pane-choice.ts';
 import { showContents } from '#page/store/view/view-actions.ts';
 import { isCoursePlaylist } from '#scenario/library/course.ts';
 import { isSelfStudyPlaylist } from '#scenario/library/playlist.ts';
@@ -48,8 +47,7 @@ declare module '#page/store/view/view-types.ts' {
 const Nothing = () => null;
 const TeachPage = preload(lazyComponent(() => import('./teach-page.tsx')));
 const BackToEditor = lazyComponent(() => import('./editor/back-to-editor.tsx'), 'rest', Nothing);
-const Contents = lazyComponent(() => import('./contents.tsx'));
-const ContentsScreen = lazyComponent(async () => ({ default: (await import('./contents.tsx')).ContentsScreen }));
+const ContentsScreen = lazyComponent(() => import('./contents.tsx'));
 const LecturePosition = lazyComponent(() => import('./lecture-position.tsx'), 'rest', Nothing);
 const WhatIfButtons = lazyComponent(() => import('./what-ifs/what-if-buttons.tsx'), 'rest', Nothing);
 
@@ -70,17 +68,12 @@ function ScreenSlot() {
   return useAppState(isEditorScreenShown) ? <EditorScreen /> : <ContentsScreen />;
 }
 
-function SideSlot() {
-  return useLayout().side === 'list' && <Contents />;
-}
-
 /** The lecture feature: the Teach page, the editor, a student's contents, what-ifs from class and the speaker's window. */
 export const lectureFeature: Feature = {
   slots: {
     teach: ({ part }) => part === '' && <TeachPage />,
     speaker: lazyComponent(() => import('./speaker-shell.tsx')),
     screen: ScreenSlot,
-    side: SideSlot,
     title: TitleSlot,
     event: EventSlot,
     lecturePage: lazyComponent(() => import('./web-page/page-section.tsx')),
@@ -93,7 +86,7 @@ export const lectureFeature: Feature = {
     scriptEnd: AddScriptButton,
     counterexample: AddCounterexampleButton,
   },
-  getLayoutNeeds: (state) => (isEditorScreenShown(state) ? { hasOwnScreen: true } : getContentsNeeds(state)),
+  getLayoutNeeds: (state) => (isEditorScreenShown(state) || areContentsShown(state) ? { hasOwnScreen: true } : null),
   dialogs: {
     addToLecture: lazyComponent(() => import('./add-dialog.tsx'), 'dialog'),
     library: lazyComponent(() => import('./editor/library-dialog.tsx'), 'dialog'),
@@ -166,16 +159,8 @@ function isLectureOpening(place: Place): boolean {
   return isAtStart && branches.length === 1 && linkOptions.mode === undefined && linkOptions.panels === undefined;
 }
 
-/**
- * Returns what the lecture's open contents need of the layout. A laptop has the contents beside the run until an
- * editor, the debugger or *Share* needs the room.
- */
-function getContentsNeeds(state: AppState): LayoutNeeds | null {
-  if (!state.areContentsOpen || !hasLecture(state) || isShownToOthers(state)) return null;
-  if (state.viewport.screen !== 'laptop' && state.viewport.screen !== 'wide') return { hasOwnScreen: true };
-
-  const hasOtherPane = state.scriptDraft !== null || state.isShareDocked || isDebuggerShown(state);
-  return hasOtherPane ? null : { side: 'list' };
+function areContentsShown(state: AppState): boolean {
+  return state.areContentsOpen && hasLecture(state) && !isShownToOthers(state);
 }
 
 function TitleSlot() {

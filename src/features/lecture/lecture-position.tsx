@@ -22,7 +22,6 @@ export default function LecturePosition() {
   const lecture = useAppState(getActiveLecture);
   const { list } = lecture;
   const index = useAppState((state) => getOriginalPosition(state, state.linkOptions)?.index);
-  const isOpen = useAppState((state) => state.areContentsOpen);
   const own = useSyncExternalStore(lectureStore.subscribe, () => findStoredVersion(lecture));
   useProgressRecording();
   if (index === undefined) return null;
@@ -33,9 +32,8 @@ export default function LecturePosition() {
       {list.length > 1 && <NeighbourButton to={index - 1} isNext={false} />}
       <Button
         aria-label={`${place} (${lectures.contents})`}
-        aria-expanded={isOpen}
         title={lectures.contents}
-        onClick={() => showContents(!isOpen)}
+        onClick={() => showContents(true)}
       >
         {place} <Icon name="down" size={14} />
       </Button>

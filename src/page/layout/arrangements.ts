@@ -104,7 +104,7 @@ function toArrangement([mainPanes = [], ...others]: Slots, inputs: Inputs): Arra
   const activePanes = [main, ...beside].map(({ active }) => active);
   const question = scene.features?.card === 'wideAnswers' ? 'poll' : 'plain';
   // In a scene, the actions would compete with "Continue", although its author needs them.
-  const isSceneRead = scene.needs !== null && !scene.isScriptOpen && (scene.features?.side ?? 'list') === 'list';
+  const isSceneRead = scene.needs !== null && !scene.isScriptOpen && scene.features?.side === undefined;
   return {
     column: null,
     tabs: null,

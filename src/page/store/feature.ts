@@ -87,8 +87,8 @@ export interface Feature {
 export interface LayoutNeeds {
   /** Whether the slot `screen` takes the place of the whole app, top bar included. */
   readonly hasOwnScreen?: true;
-  /** What the slot `side` shows: an editor or a narrow list beside the run, or a pane that covers it. */
-  readonly side?: 'editor' | 'list' | 'cover';
+  /** What the slot `side` shows: an editor beside the run, or a pane that covers it. */
+  readonly side?: 'editor' | 'cover';
   /**
    * What the run comes with: the card of a task, to which a phone's table gives way; a card or answers that need more
    * width; or a pane above the picture, in the slot `abovePicture`.

@@ -129,7 +129,7 @@ it('opens the contents for a student, stores no lecture, and plays the what-if f
   const outcome = savedItems()[0]?.whatIfs?.[0]?.outcome ?? '';
   localStorage.clear();
   await openUrlHash(hash);
-  expect([getLayout(app()).side, getActiveLecture(app()).title, getSavedLectures()]).toEqual(['list', 'Mine', []]);
+  expect([getLayout(app()).shell, getActiveLecture(app()).title, getSavedLectures()]).toEqual(['feature', 'Mine', []]);
 
   render(
     <>

@@ -7,7 +7,6 @@ import { SlideView } from './slide-view.tsx';
 export default function SlideScreen({ slide }: { readonly slide: Slide }) {
   return (
     <main className="work">
-      <FeatureSlot at="side" />
       <div className="pane slide-screen">
         <SlideView slide={slide} />
         <footer className="live-buttons">

@@ -91,7 +91,7 @@ export interface ViewState extends PlaceView {
   readonly dialog: DialogRequest | null;
   readonly menu: MenuRequest | null;
   readonly isLegendOpen: boolean;
-  /** Whether the contents of the active lecture are shown. They stay open from one of its items to the next. */
+  /** Whether the contents of the active lecture are shown in place of the run. */
   readonly areContentsOpen: boolean;
   /** Whether the code editor is on the screen. It is not behind another tab, or while its program is not the run's. */
   readonly isCodeEditorOpen: boolean;
