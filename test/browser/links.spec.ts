@@ -64,12 +64,16 @@ function badScenario(): string {
   return packed(JSON.stringify({ scenario, engine: 1, step: 0, fingerprint: '0123456789abcdef' }));
 }
 
-test('an invalid link shows an error message and a working page', async ({ page }) => {
+test('an invalid link shows its error in place of a run, and leads to a working page', async ({ page }) => {
   for (const [what, hash, says] of sampleCases(BAD_LINKS, 7, 'release')) {
     await test.step(what, async () => {
       await page.goto('about:blank');
       await openPage(page, typeof hash === 'string' ? hash : await hash());
       await expect(page.getByRole('alert')).toContainText(says);
+      await expect(page.locator('.cluster-drawing, .first-steps')).toHaveCount(0);
+      expect((await getCursorPosition(page)).playing).toBe(false);
+
+      await page.getByRole('button', { name: en.menus.newCluster }).click();
       await expect(page.locator('.cluster-drawing [data-server]')).toHaveCount(5);
       const { step } = await getCursorPosition(page);
       await page.keyboard.press('ArrowRight');

@@ -108,8 +108,13 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
 
   if (!isRunOpen(outcome)) startFresh();
 
-  const { language, setNotice } = appStore.getState();
+  const { language, pause, setNotice } = appStore.getState();
   const text = describeOpenResult(outcome, getTexts(language));
-  if (text !== '') setNotice({ kind: 'problem', text });
+  if (text === '') return outcome;
+
+  const isFresh = (): boolean => appStore.getState().firstVisit;
+  const hidesRun = !isRunOpen(outcome) && isFresh();
+  if (hidesRun) pause();
+  setNotice({ kind: 'problem', text, ...(hidesRun && { hidesRun, holds: isFresh }) });
   return outcome;
 }

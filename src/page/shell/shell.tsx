@@ -41,6 +41,7 @@ const MomentNote = lazyComponent(
   () => null,
 );
 const EmbedBar = lazyComponent(() => import('./embedding/embed-bar.tsx'));
+const LinkFailure = lazyComponent(() => import('./link-failure.tsx'));
 const SlideScreen = lazyComponent(() => import('./slide/slide-screen.tsx'));
 const PresentationView = lazyComponent(() => import('./presentation/presentation-view.tsx'));
 
@@ -52,7 +53,17 @@ export function AppShell() {
   const hasMomentNotes = useAppState(showsNotesAtMoments);
   const isLegendOpen = useAppState((state) => state.isLegendOpen);
   const slide = useAppState(getOpenSlide);
+  const linkFailure = useAppState(({ notice }) => (notice?.hidesRun === true ? notice.text : null));
   const isForReader = kind === 'app' || kind === 'embed';
+
+  if (isForReader && linkFailure !== null)
+    return (
+      <div className={`shell shell-${kind}`}>
+        <ErrorBoundary>{kind === 'app' && <TopBar />}</ErrorBoundary>
+        <LinkFailure reason={linkFailure} />
+        <MenusAndDialogs />
+      </div>
+    );
 
   return (
     <div

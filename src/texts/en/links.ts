@@ -9,9 +9,10 @@ export const links = {
   },
   originalCorrected:
     'The simulation has been corrected since this link was made, and the original run has changed. This what-if is open without it.',
+  cannotOpen: 'This link cannot be opened',
   /** Errors for a link that cannot be opened. Each says what is wrong and what to do. */
   problems: {
-    foreign: 'This is not a Raftlight link. Ask for the link again. In the meantime, here is a new cluster.',
+    foreign: 'This is not a Raftlight link. Ask for the link again.',
     newer:
       'This link was created by a newer version of Raftlight. Open it in that version, or ask for the scenario as a file.',
     tooLarge: 'This link is too large to open. Ask for the scenario as a file.',
@@ -32,7 +33,7 @@ export const links = {
   tooLongForAddress: 'This run is too long for the address bar. To send it, click Share and save it as a file.',
   noPage: (name: string) => `This version of Raftlight has no page “${name}”. Check the link, or ask for a new one.`,
   noScene: (name: string, meant: string | null) =>
-    `There is no scene “${name}”. ${meant === null ? 'Choose one under “Scenes” in “Learn”.' : `Did you mean “${meant}”? You can find it under “Scenes” in “Learn”.`}`,
+    `There is no scene “${name}”. ${meant === null ? 'Choose one under “Scenes”.' : `Did you mean “${meant}”? You can find it under “Scenes”.`}`,
   /** For a handwritten link: reports a part that was ignored, and why. */
   leftOut: 'Part of this link was not recognised and has been ignored: “{written}”.',
   moreLeftOut: '{count} more {count:part was|parts were} also ignored.',

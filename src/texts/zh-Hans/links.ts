@@ -9,8 +9,9 @@ export const links: Texts['links'] = {
       `事件 ${step} 处的状态与链接作者看到的不同。这个链接可能来自更新版本的 Raftlight。您看到的是当前版本的运行。`,
   },
   originalCorrected: '这个链接生成之后，模拟已经过修正，原来的运行有了变化。这个“假如”已打开，但不含原来的运行。',
+  cannotOpen: '无法打开这个链接',
   problems: {
-    foreign: '这不是 Raftlight 的链接。请重新索取链接。这里先给您一个集群。',
+    foreign: '这不是 Raftlight 的链接。请重新索取链接。',
     newer: '这个链接由更新版本的 Raftlight 生成。请在新版本中打开，或索取剧本文件。',
     tooLarge: '这个链接太大，无法打开。请索取剧本文件。',
     cutOff: '这个链接缺少末尾部分。请重新完整复制，或索取剧本文件。',
@@ -26,7 +27,7 @@ export const links: Texts['links'] = {
   tooLongForAddress: '这次运行太长，地址栏放不下。如需发送，请点击“分享”并保存为文件。',
   noPage: (name) => `这个版本的 Raftlight 没有“${name}”页面。请检查链接，或向对方索取新链接。`,
   noScene: (name, meant) =>
-    `没有名为“${name}”的场景。${meant === null ? '请在“学习”的“场景”中选择。' : `您是指“${meant}”吗？可在“学习”的“场景”中找到。`}`,
+    `没有名为“${name}”的场景。${meant === null ? '请在“场景”中选择。' : `您是指“${meant}”吗？可在“场景”中找到。`}`,
   leftOut: '链接中的“{written}”无法理解，已被略去。',
   moreLeftOut: '另有 {count} 处也被略去。',
   meant: '您是指“{meant}”吗？',

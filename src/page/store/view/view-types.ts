@@ -23,6 +23,8 @@ export interface Notice {
   readonly holds?: () => boolean;
   /** Whether it stays when the cursor moves or the run is replaced, because it is about neither. */
   readonly isSticky?: boolean;
+  /** Whether it is shown in place of the run, because the link that it is about has opened nothing. */
+  readonly hidesRun?: boolean;
   /** A button that offers the obvious next step. */
   readonly action?: { readonly label: string; readonly run: () => void };
 }
