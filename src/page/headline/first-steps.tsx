@@ -1,6 +1,7 @@
 import './first-steps.css';
 import { useId, useLayoutEffect, useRef } from 'react';
 import type { Address } from '#engine/simulation/types.ts';
+import { Icon } from '#picture/svg/icons.tsx';
 import { fillTemplate } from '#texts/template.ts';
 import { performActions } from '../commands/action-command.ts';
 import { Button } from '../controls/button.tsx';
@@ -11,7 +12,9 @@ import { useAppState } from '../store/hooks.ts';
 import { currentTimeline } from '../store/selectors.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useTexts } from '../store/texts.ts';
+import { PLAIN_PICTURE } from '../store/view/pane-choice.ts';
 import { openRoute } from '../store/view/route.ts';
+import { choosePanes } from '../store/view/view-actions.ts';
 import {
   chooseInvitation,
   findFirstElection,
@@ -23,7 +26,7 @@ import {
 
 /** The strip above the panes of a first visit: what Raft is for, a bet on the next leader, and what to try next. */
 export function FirstSteps() {
-  const { firstSteps } = useTexts();
+  const { firstSteps, shell } = useTexts();
   const name = useHostNamer();
   const { timeline, step, world } = useDisplayedStep('controls');
   const bet = useAppState((state) => state.bet);
@@ -43,8 +46,16 @@ export function FirstSteps() {
       )}
       {isAsking && leader !== null && <Bet leader={leader} servers={listReachableServers(world, leader)} />}
       {!isAsking && <NextSteps next={chooseInvitation(timeline, step)} hasTakenOver={hasTakenOver} />}
+      <Button variant="icon" className="first-close" aria-label={shell.dismiss} onClick={close}>
+        <Icon name="close" size={16} />
+      </Button>
     </fieldset>
   );
+}
+
+/** Ends the first visit, without bringing back the panes of an earlier one. */
+function close(): void {
+  choosePanes(PLAIN_PICTURE, { tabs: [] });
 }
 
 /**
@@ -54,7 +65,8 @@ export function FirstSteps() {
 function useFocusKeeper() {
   const ref = useRef<HTMLFieldSetElement>(null);
   useLayoutEffect(() => {
-    if (ref.current === document.activeElement) ref.current?.querySelector('button')?.focus({ preventScroll: true });
+    if (ref.current === document.activeElement)
+      ref.current?.querySelector<HTMLElement>('.live-buttons > button')?.focus({ preventScroll: true });
   });
   return {
     ref,
