@@ -60,7 +60,9 @@ export function Card({ ref, request, className = '', ...props }: Props) {
 function position(card: HTMLElement, { target, at, isSmall, beside, mark }: MenuRequest): void {
   if (isSmall || mark !== null || target.kind === 'message' || target.kind === 'messages') {
     const anchor = beside === null ? mark?.box : getViewportBox(beside);
-    placeCard(card, anchor ?? { ...at, width: 1, height: 1 }, mark);
+    // The audience watches the logs for what the speaker does to a server.
+    const logs = target.kind === 'server' ? [...document.querySelectorAll('.presentation .log-table')] : [];
+    placeCard(card, anchor ?? { ...at, width: 1, height: 1 }, mark, logs.map(getViewportBox));
     return;
   }
 

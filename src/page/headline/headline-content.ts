@@ -320,7 +320,7 @@ function describeFreePlay(state: AppStore, context: PageTextContext, moment: Tim
   const countUserActions = (actions: typeof timeline.spec.actions): number =>
     actions.filter(({ action }) => startsUserAction(timeline.spec, action)).length;
   const ahead =
-    state.playing || state.scenario.script !== undefined || isWhatIfOfScene
+    state.playing || state.scenario.script !== undefined || isWhatIfOfScene || getLayout(state).isEnlarged
       ? 0
       : countUserActions(timeline.spec.actions) - countUserActions(timeline.actionsUntil(step));
   const recorded = ahead > 0 ? texts.narration.ahead(ahead) : '';

@@ -1,5 +1,6 @@
 import { listCommands } from '../commands/commands.ts';
-import type { CommandContext, MainMenuSection, UiCommand } from '../store/command.ts';
+import { type CommandContext, isEnabled, type MainMenuSection, type UiCommand } from '../store/command.ts';
+import { isPresentationMode } from '../store/selectors.ts';
 import type { MenuTarget } from '../store/view/view-types.ts';
 
 /** A menu entry that replaces the menu with its own entries when chosen. */
@@ -32,7 +33,10 @@ export function buildMenuEntries(
   context: CommandContext,
   { isSmall = false, inTopBar = [] }: MenuOptions = {},
 ): readonly MenuEntry[] {
-  const commands = listCommands(target, context);
+  // An audience has no use for what cannot be done.
+  const commands = listCommands(target, context).filter(
+    (command) => isEnabled(command) || !isPresentationMode(context.store),
+  );
   if (target.kind === 'page') return buildMainMenu(commands, context, inTopBar);
 
   const pick = (form: UiCommand['contextMenu']): MenuEntry[] =>

@@ -7,9 +7,10 @@ const MARGIN = 8;
 /** A card stays this close to its mark, in px, unless it would then cover what the mark refers to. */
 const NEAR_GAP = 4 * MARGIN;
 
-/** What a position costs, in px of distance. Each of the first three outweighs everything after it. */
+/** What a position costs, in px of distance. Each of the first four outweighs everything after it. */
 const COSTS = {
   coversMark: 1e9,
+  coversKeptClear: 1e8,
   coversReferent: 1e6,
   isFar: 1e5,
   coversHeadline: 3000,
@@ -105,15 +106,23 @@ function limitHeight(card: HTMLElement, { x, y, width, height }: Box): void {
 }
 
 /**
- * Puts a card beside `anchor`, clear of what its mark refers to, where it covers the least. A card that is in use keeps
- * its corner unless it has grown over the anchor, so that its buttons do not move under the pointer.
+ * Puts a card beside `anchor`, clear of what its mark refers to and of `keptClear`, where it covers the least. A card
+ * that is in use keeps its corner unless it has grown over the anchor or `keptClear`, so that
+ * its buttons do not move under the pointer.
  */
-export function placeCard(card: HTMLElement, anchor: Box, mark: DrawnMark | null): void {
+export function placeCard(
+  card: HTMLElement,
+  anchor: Box,
+  mark: DrawnMark | null,
+  keptClear: readonly Box[] = [],
+): void {
   limitHeight(card, anchor);
   const previous = corners.get(card);
   const isInUse = card.matches(':hover') || card.querySelector(':focus') !== null;
-  if (previous !== undefined && isInUse && !boxesOverlap(moveCard(card, previous), anchor)) return;
+  const kept = previous !== undefined && isInUse ? moveCard(card, previous) : null;
+  if (kept !== null && ![anchor, ...keptClear].some((box) => boxesOverlap(kept, box))) return;
 
   const size = { width: card.offsetWidth, height: card.offsetHeight };
-  corners.set(card, moveCard(card, findBestCorner(size, anchor, listObstacles(card, mark))));
+  const obstacles = [...keptClear.map((box) => ({ box, cost: COSTS.coversKeptClear })), ...listObstacles(card, mark)];
+  corners.set(card, moveCard(card, findBestCorner(size, anchor, obstacles)));
 }
