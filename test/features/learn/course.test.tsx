@@ -138,7 +138,7 @@ it('continues at the first step that it shows as to do, also after a wrong answe
   expect(steps.find((step) => getStepResult(step) === 'open')).toEqual(findNextOpenStep());
 
   const page = await renderRoute('learn');
-  expect(page.querySelector('a, button')).toHaveTextContent(en.course.goOn(8));
+  expect(page.querySelector('.primary')).toHaveTextContent(en.course.goOn(8));
 });
 
 it('ends with a score, and ticks no scene that was skipped or half answered', async () => {
@@ -201,4 +201,14 @@ it("skips a chapter's article only if its scene was answered correctly", () => {
 
   for (const stopIndex of questions) saveAnswerResult(id, null, stopIndex, true);
   expect(findNextOpenStep()).toMatchObject({ chapterNumber: 1, kind: 'task' });
+});
+
+it.each([
+  ['', en.learn.course],
+  ['scenes', en.topbar.scenes],
+  ['elections', en.topbar.scenes],
+])('marks one of Learn’s two tabs on #/learn/%s', async (part, name) => {
+  const page = await renderRoute('learn', part);
+  expect(page.querySelectorAll('.learn-tabs > a')).toHaveLength(2);
+  expect(page.querySelector('.learn-tabs > [aria-current="page"]')).toHaveTextContent(name);
 });
