@@ -50,7 +50,7 @@ test('a lecture with an edited scene is saved as a file and opens from it', { ta
   await page.keyboard.press('Escape');
   await page.getByRole('link', { name: en.topbar.places.teach }).click();
   await page.locator('.teach-new input[type="file"]').setInputFiles(file);
-  await expect(page.locator('.topbar-title')).toHaveText('My opening');
+  await expect(page.locator('.contents-item').first()).toContainText('My opening');
   await expect(page.locator('.contents-item')).toHaveCount(10);
   expect(await findAxeViolations(page)).toEqual([]);
 });

@@ -65,7 +65,8 @@ export function getEventsBetween(page: Page, after: number, last: number): Promi
 /** Opens the page at a hash and waits until it is fully loaded and its console API is available. */
 export async function openPage(page: Page, hash: string): Promise<void> {
   await page.goto(`./${hash}`);
-  await page.getByRole('region', { name: en.transport.region, exact: true }).waitFor();
+  const timeline = page.getByRole('region', { name: en.transport.region, exact: true });
+  await timeline.or(page.locator('.contents-screen, .link-failure')).waitFor();
   await waitUntilIdle(page);
 }
 
