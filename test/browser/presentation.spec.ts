@@ -14,7 +14,7 @@ import { startingWith } from '../text-patterns.ts';
 import { expect, test } from './fixture.ts';
 import { waitUntilIdle } from './idle.ts';
 import { listVisibleText, type VisibleText } from './low-contrast.ts';
-import { getStateHash, openScenePage } from './raftlight.ts';
+import { getStateHash, openPage, openScenePage } from './raftlight.ts';
 import { simulateSceneToLastStop } from './stops.ts';
 
 /**
@@ -247,4 +247,23 @@ test('a dialog is large enough for the room, and fits the projector', async ({ p
   await expect(palette).toBeInViewport({ ratio: 0.99 });
   const getFontSize = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
   expect(await palette.getByRole('combobox').evaluate(getFontSize)).toBeGreaterThanOrEqual(getMinFontSize('words'));
+});
+
+test('a server’s card keeps clear of the logs, and the class is not told what follows', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openPage(page, '#/run?do=set-x-1@400ms,crash-S2@450ms,set-y-1@900ms&at=600ms&m=stage');
+  await expect(page.locator('.headline-main')).toBeVisible();
+  await expect(page.locator('.headline')).not.toContainText(en.narration.ahead(1));
+
+  await page.locator('.cluster-drawing [data-server="2"]').click();
+  const overlapsLogs = (): Promise<boolean> =>
+    page.getByRole('menu').evaluate((menu) => {
+      const card = menu.getBoundingClientRect();
+      const logs = document.querySelector('.log-table')?.getBoundingClientRect() ?? card;
+      return card.right > logs.left && card.bottom > logs.top && card.top < logs.bottom;
+    });
+  expect(await overlapsLogs()).toBe(false);
+
+  await page.getByRole('menuitem', { name: en.menus.more }).click();
+  await expect.poll(overlapsLogs).toBe(false);
 });

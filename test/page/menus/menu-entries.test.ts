@@ -8,7 +8,7 @@ import { listServerAddresses } from '#page/commands/topology.ts';
 import { buildMenuEntries, type MenuEntry } from '#page/menus/menu-entries.ts';
 import { createCommandContext } from '#page/store/command.ts';
 import { isSelection } from '#page/store/view/open-menu.ts';
-import { resizeViewport } from '#page/store/view/page-actions.ts';
+import { enterViewMode, resizeViewport } from '#page/store/view/page-actions.ts';
 import { openRoute } from '#page/store/view/route.ts';
 import type { MenuTarget } from '#page/store/view/view-types.ts';
 import { en } from '#texts/en/index.ts';
@@ -16,6 +16,7 @@ import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekToMs,
 
 const { menus } = en;
 const { makeLeader } = steeringLabels;
+const IN_TOP_BAR = ['script', 'present', 'place.learn', 'place.teach', 'share'];
 const context = () => createCommandContext(world(), app());
 const small = (target: MenuTarget) => buildMenuEntries(target, context(), { isSmall: true });
 const labels = (target: MenuTarget) => small(target).map(({ label }) => label);
@@ -38,7 +39,7 @@ function expectShortAndComplete(): void {
     { kind: 'event', step: app().cursor.step, i: 0 },
   ];
   for (const target of targets) {
-    const ids = collectIds(buildMenuEntries(target, context()));
+    const ids = collectIds(buildMenuEntries(target, context(), { inTopBar: IN_TOP_BAR }));
     if (isSelection(target) || target.kind === 'cluster')
       expect(small(target).length).toBeLessThanOrEqual({ event: 8, server: 6, client: 6 }[target.kind as string] ?? 5);
     if (isSelection(target)) for (const { id } of listCommands(target, context())) expect(ids).toContain(id);
@@ -73,7 +74,7 @@ it('keeps those limits for the processes of every small protocol', async () => {
 });
 
 const MORE = { kind: 'actions', menu: 'improvise' } as const;
-const listIds = (target: MenuTarget, inTopBar = ['place.learn', 'place.teach']) =>
+const listIds = (target: MenuTarget, inTopBar = IN_TOP_BAR) =>
   collectIds(buildMenuEntries(target, context(), { inTopBar }));
 
 it('has no command in both More and Menu', () => {
@@ -153,3 +154,11 @@ it.each(['off', 'single'] as const)(
     ]);
   },
 );
+
+it('lists only what can be done in front of a class', () => {
+  openDefaultRun({}, 300);
+  applyActions({ do: 'crash', server: 3 });
+  enterViewMode('presentation');
+  expect(labels({ kind: 'server', id: 3 })).toEqual([menus.restart, menus.cutOff, menus.more]);
+  expect(buildMenuEntries(MORE, context()).filter((entry) => 'run' in entry && entry.reasonIfNot !== null)).toEqual([]);
+});
