@@ -4,6 +4,7 @@ import { labels as buildLabels } from '#features/build-raft/texts/en/labels.ts';
 import { labels as searchLabels } from '#features/find-run/texts/en/labels.ts';
 import { labels as learnLabels } from '#features/learn/texts/en/labels.ts';
 import { messages as practiseTexts } from '#features/practise/texts/en/index.ts';
+import { labels as practiseLabels } from '#features/practise/texts/en/labels.ts';
 import type { RouteName } from '#page/store/view/view-types.ts';
 import { en } from '../english.ts';
 import { sampleCases } from '../level.ts';
@@ -185,7 +186,7 @@ test('a random question is answered by a key, and the next one follows', { tag: 
   await page.keyboard.press('2');
   await expect(page.locator('.answer.right')).toBeVisible();
   const before = page.url();
-  await page.getByRole('button', { name: words.next }).click();
+  await page.getByRole('button', { name: practiseLabels.nextQuestion }).click();
   await expect(page.locator('.answer').first()).toBeVisible();
   await expect(page).not.toHaveURL(before);
 });

@@ -94,6 +94,7 @@ export default function ShareLectureDialog({ request }: { readonly request: Feat
               label={course.link}
               text={link?.url ?? dialogs.share.making}
               isReady={link !== null}
+              isSecondary={hasPictures}
               button={dialogs.share.copy}
               copied={playlists.copied}
               onProblem={reportProblem}

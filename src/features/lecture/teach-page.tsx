@@ -86,17 +86,22 @@ export default function TeachPage() {
             {texts.yours} <small>{texts.keptHere}</small>
           </h2>
           <ul className="teach-lectures">
-            {isReceived && <LectureCard lecture={active} />}
-            {listed.map((lecture) => (
-              <LectureCard key={lecture.id} lecture={toLecture(lecture)} saved={lecture} />
+            {isReceived && <LectureCard lecture={active} isPrimary />}
+            {listed.map((lecture, index) => (
+              <LectureCard
+                key={lecture.id}
+                lecture={toLecture(lecture)}
+                saved={lecture}
+                isPrimary={!isReceived && index === 0}
+              />
             ))}
           </ul>
           <h2>{texts.readyMadeHeading}</h2>
         </>
       )}
       <ul className="place-tiles teach-ready" data-compact={hasLectures}>
-        {readyMade.map((lecture) => (
-          <ReadyMadeCard key={lecture.name} {...lecture} isPrimary={!hasLectures} />
+        {readyMade.map((lecture, index) => (
+          <ReadyMadeCard key={lecture.name} {...lecture} isPrimary={!hasLectures && index === 0} />
         ))}
       </ul>
       <ul className="teach-links">
@@ -194,8 +199,15 @@ function VersionMark({ saved }: { readonly saved: SavedLecture }) {
   return <mark>{lectures.version.added(time)}</mark>;
 }
 
+interface LectureCardProps {
+  readonly lecture: Lecture;
+  readonly saved?: SavedLecture;
+  /** Whether its *Present* is the page's one primary button. */
+  readonly isPrimary: boolean;
+}
+
 /** A lecture of the user's own, or one that has come as a link or a file. */
-function LectureCard({ lecture, saved }: { readonly lecture: Lecture; readonly saved?: SavedLecture }) {
+function LectureCard({ lecture, saved, isPrimary }: LectureCardProps) {
   const { lectures, common } = useFeatureTexts(getLectureTexts);
   const name = useAppState(({ language }) => getLectureName(lecture, language));
   const summary = useLectureSummary(lecture.list);
@@ -234,7 +246,7 @@ function LectureCard({ lecture, saved }: { readonly lecture: Lecture; readonly s
             {lectures.edit}
           </Button>
         )}
-        <PresentButton lecture={lecture} name={name} isPrimary />
+        <PresentButton lecture={lecture} name={name} isPrimary={isPrimary} />
         <CardMenu name={name}>
           {lecture.list.length > 0 && <ReadingButtons lecture={lecture} name={name} />}
           {own !== undefined && (

@@ -34,7 +34,7 @@ const taskAttempt = lazyModule(() => import('./state/task-attempt.ts'));
 const taskHash = lazyModule(() => import('./state/task-hash.ts'));
 const taskCard = lazyModule(() => import('./view/task-card.tsx'), [taskAttempt]);
 const TaskCard = lazyComponent(taskCard.load, 'story');
-const NextQuestion = lazyComponent(() => import('./view/quiz-setup.tsx'), 'story');
+const QuizScore = lazyComponent(() => import('./view/quiz-setup.tsx'), 'story');
 const quizSession = lazyModule(() => import('./state/quiz-session.ts'));
 
 /**
@@ -43,12 +43,16 @@ const quizSession = lazyModule(() => import('./state/quiz-session.ts'));
  */
 const isQuizQuestion = (source: ScenarioOrigin): boolean => source.kind === 'random' || 'isPractised' in source;
 
+async function openNextQuestion(): Promise<void> {
+  await (await quizSession.load()).openNextQuizQuestion();
+}
+
 /** The practise feature: tasks, quiz questions, and a lab in which the user identifies a broken rule. */
 export const practiseFeature: Feature = {
   slots: {
     practise: preload(lazyComponent(() => import('./view/practise-page.tsx'))),
     card: PractiseCard,
-    nextQuestion: NextQuestionSlot,
+    quizScore: QuizScoreSlot,
     forLecturers: QuestionSheetsItem,
   },
   getLayoutNeeds: (state) => (getCurrentRun(state).kind === 'task' ? { card: 'task' } : null),
@@ -75,7 +79,11 @@ export const practiseFeature: Feature = {
     open: async (name) => (await taskAttempt.load()).openTaskByName(name),
     solved: bestMoveCountByTask,
   }),
-  next: (source) => (source.kind === 'random' ? async () => (await quizSession.load()).openNextQuizQuestion() : null),
+  next: (source) => (source.kind === 'random' ? openNextQuestion : null),
+  followUp: ({ source, language }) =>
+    isQuizQuestion(source)
+      ? { label: getPractiseLabels(language).nextQuestion, open: openNextQuestion, followsAnswer: true }
+      : null,
   onAnswered: (source, isRight) => {
     if (isQuizQuestion(source))
       void quizSession.load().then(({ recordQuizAnswer }) => recordQuizAnswer(source, isRight));
@@ -88,8 +96,8 @@ function PractiseCard() {
   return isTask ? <TaskCard /> : isLab && <LabCard />;
 }
 
-function NextQuestionSlot() {
-  return useAppState(({ source }) => isQuizQuestion(source)) && <NextQuestion />;
+function QuizScoreSlot() {
+  return useAppState(({ source }) => isQuizQuestion(source)) && <QuizScore />;
 }
 
 function QuestionSheetsItem() {

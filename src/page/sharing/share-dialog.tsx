@@ -345,6 +345,8 @@ export function CopyField(props: {
   /** Number of rows of the text area. If omitted, a single-line input is used. */
   readonly rows?: number;
   readonly isReady: boolean;
+  /** Whether the dialog has another primary button. */
+  readonly isSecondary?: boolean;
   readonly button: ReactNode;
   /** The notice shown after copying. */
   readonly copied: string;
@@ -385,7 +387,11 @@ export function CopyField(props: {
         ) : (
           <textarea {...field} className="share-link share-code" rows={rows} />
         )}
-        <Button variant={rows === undefined ? 'primary' : 'secondary'} disabled={!isReady} onClick={() => void copy()}>
+        <Button
+          variant={rows === undefined && props.isSecondary !== true ? 'primary' : 'secondary'}
+          disabled={!isReady}
+          onClick={() => void copy()}
+        >
           {props.button}
         </Button>
       </div>

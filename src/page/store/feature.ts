@@ -178,8 +178,8 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
     readonly what: string;
     readonly isShort?: boolean;
   };
-  /** Below a question that the feature generated, for the score so far and a button to the next question. */
-  nextQuestion: object;
+  /** Below a question that the feature generated, for the score so far. */
+  quizScore: object;
   /** On the Teach page, an item in the list of what else a lecturer needs. */
   forLecturers: object;
   /** In place of the app, while a feature's layout needs ask for that. */

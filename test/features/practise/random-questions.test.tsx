@@ -1,6 +1,7 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
+import { labels } from '#features/practise/texts/en/labels.ts';
 import { QuizSetupForm } from '#features/practise/view/quiz-setup.tsx';
 import { advanceScene } from '#page/scene/presenting.ts';
 import { computeCorrectAnswer, getActiveQuestion, submitGuess } from '#page/scene/quiz.ts';
@@ -37,8 +38,11 @@ it('asks immediately, explains a wrong answer, and continues with another questi
   expect(card.getByText(quiz.wrong)).toBeInTheDocument();
   expect(card.getByText(wrong?.reply?.en ?? '', { exact: false })).toBeInTheDocument();
   expect(await card.findByText(quiz.score(0, 1))).toBeInTheDocument();
+  expect([...document.querySelectorAll('.primary')].map(({ textContent }) => textContent)).toEqual([
+    labels.nextQuestion,
+  ]);
   const { scenario } = app();
-  await userEvent.click(card.getByRole('button', { name: words.next }));
+  await userEvent.click(card.getByRole('button', { name: labels.nextQuestion }));
   await expect.poll(() => app().scenario).not.toBe(scenario);
   expect(app().scenario.title).toBe(scenario.title);
   expect(getActiveQuestion(app())).toEqual({ stopIndex: 0, stage: 'asked' });
@@ -99,7 +103,8 @@ it('asks scene questions and random ones in one sequence, each once', async () =
     asked.push(`${app().scenario.title ?? ''} ${stopIndex}`);
     kinds.push(before.kind);
     act(() => submitGuess(stopIndex, app().scenario.beats?.[stopIndex]?.choices === undefined ? [] : 0));
-    await userEvent.click(await screen.findByRole('button', { name: words.next }));
+    playUntilPaused();
+    await userEvent.click(await screen.findByRole('button', { name: labels.nextQuestion }));
   }
   expect(new Set(asked).size).toBe(3);
   expect(kinds.sort()).toEqual(['random', 'scene', 'scene']);

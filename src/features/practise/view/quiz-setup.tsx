@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import { Button } from '#page/controls/button.tsx';
 import { SelectField } from '#page/controls/fields.tsx';
 import { withReplacedScenario } from '#page/scene/quiz.ts';
-import { useAppState } from '#page/store/hooks.ts';
 import { withLoadError } from '#page/store/resource-loading.ts';
 import { appStore } from '#page/store/store.ts';
 import { useFeatureTexts } from '#page/store/texts.ts';
@@ -96,19 +95,8 @@ async function generateSheetItems(
   return items;
 }
 
-/** Shows the quiz score and, once the question is answered, a button for the next one. */
-export default function NextQuestionControls() {
-  const { quiz, randomQuestions } = useFeatureTexts(getPractiseTexts);
-  const isAnswered = useAppState(({ guesses }) => Object.keys(guesses).length > 0);
+export default function QuizScore() {
+  const { quiz } = useFeatureTexts(getPractiseTexts);
   const { right, all } = useQuizScore();
-  return (
-    <>
-      {all > 0 && <p>{quiz.score(right, all)}</p>}
-      {isAnswered && (
-        <Button variant="primary" onClick={() => void openNextQuizQuestion()}>
-          {randomQuestions.next}
-        </Button>
-      )}
-    </>
-  );
+  return all > 0 && <p>{quiz.score(right, all)}</p>;
 }

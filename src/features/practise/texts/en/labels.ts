@@ -5,4 +5,5 @@ export const labels = {
   aboutSheets: 'Sheets for an exercise or an exam, with an answer key.',
   lab: 'Which rule is missing?',
   drawnLogs: 'Are these logs possible?',
+  nextQuestion: 'Next question',
 };

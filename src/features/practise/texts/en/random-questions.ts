@@ -65,6 +65,5 @@ export const randomQuestions = {
     3: 'Hard: six terms, where common misconceptions lead to wrong answers',
   },
   start: 'Ask me',
-  next: 'Next question',
   sheet: 'Ten random questions for a worksheet or a course',
 } as const;

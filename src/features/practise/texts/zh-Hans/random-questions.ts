@@ -54,6 +54,5 @@ export const randomQuestions = {
     3: '困难：六个任期，许多人相信的规则会给出错误答案',
   },
   start: '出题',
-  next: '下一题',
   sheet: '十道随机题，用于试卷或课程',
 } as const;
