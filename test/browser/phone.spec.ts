@@ -29,6 +29,54 @@ test('a question keeps its answers until the verdict, and then shows its buttons
   await expect(page.getByRole('button', { name: en.scenePlayback.send })).toBeInViewport({ ratio: 1 });
 });
 
+test('a scene has one way forward, in the playback bar, and its speed in the menu', async ({ page }) => {
+  await openPage(page, '#/scene/split-vote?stop=1');
+  await expect(page.locator('.primary')).toHaveText([en.scenePlayback.goOn]);
+  await expect(page.locator('.transport > .primary')).toBeVisible();
+  await expect(page.getByRole('button', { name: en.transport.nextStop })).toHaveCount(0);
+
+  await page.getByRole('button', { name: en.topbar.more, exact: true }).tap();
+  await page.getByRole('menuitem', { name: en.transport.speed }).tap();
+  await expect(page.getByRole('menu', { name: en.menus.speed })).toBeVisible();
+});
+
+test('a what-if from class leaves one’s own and the right choice in sight', async ({ page }) => {
+  const title = 'What if you wipe S2’s disk, restart S2 and fire S5’s election timer?';
+  const whatIf = { id: 'a', stop: 2, title, outcome: '', startStep: 0, endStep: 20, scenario: { raftlight: 1 } };
+  const lecture = { raftlightPlaylist: 1, scenes: [{ scene: 'shared-voter', whatIfs: [whatIf] }, 'split-vote'] };
+  await page.goto('./#/teach');
+  await page
+    .locator('.teach-new input[type="file"]')
+    .setInputFiles({ name: 'list.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(lecture)) });
+  await page.getByRole('button', { name: en.scenePlayback.start, exact: true }).click();
+  await page.getByRole('button', { name: en.scenePlayback.goOn, exact: true }).click();
+  await page.locator('button.answer').first().tap();
+
+  for (const part of ['.answer.wrong', '.answer.right', '.live-more .tinted'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
+});
+
+test('the welcome of a first visit can be closed', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await openFirstVisit(page);
+  await page.locator('.first-steps').getByRole('button', { name: en.shell.dismiss }).tap();
+  await expect(page.locator('.first-steps')).toHaveCount(0);
+});
+
+test('a Chinese action does not break inside a word', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto('./#/run?at=500ms&l=zh-Hans');
+  const label = page.locator('.action-servers span').filter({ hasText: '崩溃' });
+  const lines = await label.evaluate(({ firstChild }) => {
+    const text = firstChild as Text;
+    const range = new Range();
+    range.setStart(text, text.data.indexOf('崩溃'));
+    range.setEnd(text, text.length);
+    return range.getClientRects().length;
+  });
+  expect(lines).toBe(1);
+});
+
 test('a second tap on Continue does not answer the question that takes its place', async ({ page }) => {
   await openPage(page, '#/scene/shared-voter');
   await page.getByRole('button', { name: en.scenePlayback.start, exact: true }).click();
@@ -99,11 +147,8 @@ test('the legend explains a counterexample, and not the run that it covers', asy
   await expect(legend).not.toContainText(markKinds.termBand.name);
 });
 
-test('What if… shares the row of Continue, and the legend switches the columns', async ({ page }) => {
+test('the legend switches the columns', async ({ page }) => {
   await openPage(page, '#/scene/half-copied?stop=3');
-  const unfold = await page.getByRole('button', { name: en.actionBar.unfold }).boundingBox();
-  expect((await page.locator('.headline-next').boundingBox())?.y).toBeCloseTo(unfold?.y ?? 0, 0);
-
   await openLegendFromMenu(page);
   await page.getByRole('checkbox', { name: en.table.columns.votedFor }).check();
   await expect(page.locator('.column-votedFor')).toHaveCount(5);

@@ -6,6 +6,7 @@ import { type Language, listLanguages } from '#texts/index.ts';
 import { LANGUAGE_NAMES } from '#texts/languages.ts';
 import { pickPrincipalEvent } from '#texts/principal.ts';
 import { loadTextsForLanguage } from '#texts/protocols/load.ts';
+import { isContinueInBar } from '../layout/continue-in-bar.ts';
 import {
   closePane,
   closeWhyNotPanel,
@@ -47,6 +48,7 @@ import { currentTimeline, isEmbedded, isPresentationMode } from '../store/select
 import { appStore } from '../store/store.ts';
 import type { AppStore } from '../store/types.ts';
 import { openDialog } from '../store/view/open-dialog.ts';
+import { openMenu } from '../store/view/open-menu.ts';
 import { leavePlaylist } from '../store/view/page-actions.ts';
 import { toggleAnnotationTool, toggleBlank, updateOverlay } from '../store/view/presentation-overlay.ts';
 import { closeRoute } from '../store/view/route.ts';
@@ -91,7 +93,7 @@ export function* generatePageCommands(context: CommandContext): Generator<UiComm
   yield* getFeatures().flatMap(({ commands }) => commands?.({ kind: 'cluster' }, context) ?? []);
 }
 
-function playbackCommands({ store, item }: CommandContext): readonly UiCommand[] {
+function playbackCommands({ store, texts, item }: CommandContext): readonly UiCommand[] {
   return [
     item('play', togglePlay, { keys: ['Space', 'K'] }),
     item('nextStop', advanceByKey, { keys: ['→', 'PageDown'] }),
@@ -105,6 +107,10 @@ function playbackCommands({ store, item }: CommandContext): readonly UiCommand[]
     item('slower', () => changeSpeed(-1), { keys: ['['] }),
     item('faster', () => changeSpeed(1), { keys: [']'] }),
     item('automaticPace', () => store.setSpeed(null), { keys: ['0'] }),
+    // Continue takes the place of the speed's button.
+    ...(isContinueInBar(store)
+      ? [createCommand('speed', texts.transport.speed, openSpeedMenu, { mainMenu: ['run', 3] })]
+      : []),
   ];
 }
 
@@ -376,6 +382,10 @@ function togglePlay(): void {
   if (state.playing) state.pause();
   else if (isPresentationMode(state) ? !hasStops(state) : isAtSceneEnd(state) && !getOpenSlide(state)) state.play();
   else navigateByArrowKey(1);
+}
+
+function openSpeedMenu(): void {
+  openMenu({ kind: 'speed' }, { x: innerWidth, y: innerHeight });
 }
 
 function changeSpeed(direction: 1 | -1): void {

@@ -23,10 +23,10 @@ function ContinueLabel() {
 }
 
 /**
- * Advances through a scene, and then to a feature's follow-up or the next scene. It is absent while a question is open or
- * the run plays towards the verdict, so that one press too many skips neither.
+ * Advances through a scene, and then to a feature's follow-up or the next scene. It gives way to `fallback` while a
+ * question is open or the run plays towards the verdict, so that one press too many skips neither.
  */
-export function NextButton() {
+export function NextButton({ fallback = null }: { readonly fallback?: ReactNode }) {
   const { scenePlayback } = useTexts();
   const followUp = useFollowUp();
   const { isStart, isEnd, stage, playing, source, linkOptions } = useAppStateShallow((state) => ({
@@ -38,7 +38,7 @@ export function NextButton() {
     source: getLayout(state).shell === 'embed' ? null : state.source,
     linkOptions: state.linkOptions,
   }));
-  if (stage === 'asked' || (stage === 'running' && playing)) return null;
+  if (stage === 'asked' || (stage === 'running' && playing)) return <>{fallback}</>;
 
   const findStep = (): { label: ReactNode; open: FollowUp['open'] } | null => {
     if (stage === 'resolved' && followUp?.followsAnswer === true) return followUp;
@@ -50,18 +50,19 @@ export function NextButton() {
   };
 
   const step = findStep();
+  if (step === null) return <>{fallback}</>;
+
   return (
-    step !== null && (
-      <Button
-        ref={handFocusOn}
-        variant="primary"
-        className="headline-next"
-        onClickCapture={recordTap}
-        onClick={() => void step.open()}
-      >
-        {step.label}
-      </Button>
-    )
+    <Button
+      ref={handFocusOn}
+      variant="primary"
+      className="headline-next"
+      data-leaves={step.open !== advanceScene || undefined}
+      onClickCapture={recordTap}
+      onClick={() => void step.open()}
+    >
+      {step.label}
+    </Button>
   );
 }
 

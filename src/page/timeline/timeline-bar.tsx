@@ -5,7 +5,9 @@ import { Icon } from '#picture/svg/icons.tsx';
 import { formatScriptLine } from '#texts/describe/phrases.ts';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../commands/arrow-keys.ts';
 import { Button } from '../controls/button.tsx';
+import { useSceneControls } from '../headline/use-scene-controls.ts';
 import { useDisplayedStep } from '../hooks/displayed-step.ts';
+import { isContinueInBar } from '../layout/continue-in-bar.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { isLargeScreen } from '../layout/viewport.ts';
 import { BackButton, NextButton } from '../reader/reader-buttons.tsx';
@@ -32,6 +34,26 @@ export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
   const hasStops = plan?.isLeft === false;
   const atStart = useAppState((state) => state.cursor.step === 0 && !state.playing) && !hasStops;
   const { hasLowTimeline, isReader, screen } = useLayout();
+  const controls = useSceneControls();
+  const hasContinue = useAppState(isContinueInBar);
+
+  if (hasContinue)
+    return (
+      <section className="transport transport-reader" aria-label={transport.region}>
+        <Button
+          variant="secondary"
+          className="reader-back"
+          aria-label={transport.previousStop}
+          onClick={() => goToPreviousStopOrEvent()}
+        >
+          <Icon name="previous" size={16} />
+        </Button>
+        <PlayButton />
+        <Position plan={plan} />
+        <TimelineScrubber plan={plan} />
+        {controls !== null && <controls.NextButton fallback={<ContinuePlaceholder />} />}
+      </section>
+    );
 
   // A laptop has Back and Next below the story.
   if (isReader && !isLargeScreen(screen))
@@ -66,6 +88,15 @@ export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
         {!hasStops && (playing ? transport.isPlaying : transport.isPaused)}
       </p>
     </section>
+  );
+}
+
+/** Keeps the timeline's width while there is no way on. */
+function ContinuePlaceholder() {
+  return (
+    <span className="button transport-waiting" aria-disabled="true" aria-hidden="true">
+      {useTexts().scenePlayback.goOn}
+    </span>
   );
 }
 
