@@ -48,22 +48,26 @@ const PresentationView = lazyComponent(() => import('./presentation/presentation
 /** Root component. Shows the picture in desktop, presentation or embedded mode, or a route page. */
 export function AppShell() {
   useDocumentTitle();
+  const kind = useLayout().shell;
+  const linkFailure = useAppState(({ notice }) => (notice?.hidesRun === true ? notice.text : null));
+  if (linkFailure === null || (kind !== 'app' && kind !== 'embed')) return <Screen />;
+
+  return (
+    <div className={`shell shell-${kind}`}>
+      <ErrorBoundary>{kind === 'app' && <TopBar />}</ErrorBoundary>
+      <LinkFailure reason={linkFailure} />
+      <MenusAndDialogs />
+    </div>
+  );
+}
+
+function Screen() {
   const { shell: kind, side, verdicts, isScriptDominant, screen, hasDockedShare } = useLayout();
   const isFirstVisit = useAppState((state) => state.firstVisit);
   const hasMomentNotes = useAppState(showsNotesAtMoments);
   const isLegendOpen = useAppState((state) => state.isLegendOpen);
   const slide = useAppState(getOpenSlide);
-  const linkFailure = useAppState(({ notice }) => (notice?.hidesRun === true ? notice.text : null));
   const isForReader = kind === 'app' || kind === 'embed';
-
-  if (isForReader && linkFailure !== null)
-    return (
-      <div className={`shell shell-${kind}`}>
-        <ErrorBoundary>{kind === 'app' && <TopBar />}</ErrorBoundary>
-        <LinkFailure reason={linkFailure} />
-        <MenusAndDialogs />
-      </div>
-    );
 
   return (
     <div
