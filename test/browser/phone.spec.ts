@@ -42,7 +42,15 @@ test('a scene has one way forward, in the playback bar, and its speed in the men
 
 test('a what-if from class leaves one’s own and the right choice in sight', async ({ page }) => {
   const title = 'What if you wipe S2’s disk, restart S2 and fire S5’s election timer?';
-  const whatIf = { id: 'a', stop: 2, title, outcome: '', startStep: 0, endStep: 20, scenario: { raftlight: 1 } };
+  const whatIf = {
+    id: 'a',
+    stop: 2,
+    title,
+    outcome: '',
+    startStep: 0,
+    endStep: 20,
+    scenario: { raftlight: 1, servers: 5 },
+  };
   const lecture = { raftlightPlaylist: 1, scenes: [{ scene: 'shared-voter', whatIfs: [whatIf] }, 'split-vote'] };
   await page.goto('./#/teach');
   await page
@@ -67,14 +75,18 @@ test('a Chinese action does not break inside a word', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto('./#/run?at=500ms&l=zh-Hans');
   const label = page.locator('.action-servers span').filter({ hasText: '崩溃' });
-  const lines = await label.evaluate(({ firstChild }) => {
-    const text = firstChild as Text;
+  // The widths depend on the machine's Chinese font, so this tries each.
+  const breaks = await label.evaluate((span) => {
+    const text = span.firstChild as Text;
     const range = new Range();
     range.setStart(text, text.data.indexOf('崩溃'));
     range.setEnd(text, text.length);
-    return range.getClientRects().length;
+    return [20, 30, 40, 50, 60, 70].filter((width) => {
+      span.style.width = `${width}px`;
+      return new Set([...range.getClientRects()].map(({ top }) => top)).size > 1;
+    });
   });
-  expect(lines).toBe(1);
+  expect(breaks).toEqual([]);
 });
 
 test('a second tap on Continue does not answer the question that takes its place', async ({ page }) => {

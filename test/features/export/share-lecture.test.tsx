@@ -8,7 +8,7 @@ it.each([
   ['the link', {}, en.dialogs.share.copy],
   ['the web page, if a slide is a picture', { picture: '0123456789abcdef' }, webPage.save],
 ])('has one primary button: %s', async (_, picture, label) => {
-  const list = [{ id: 'slide', variant: null, slide: { title: 'Terms', text: '', ...picture } }];
+  const list = [{ slide: { title: 'Terms', text: '', ...picture } }];
   render(<ShareLectureDialog request={{ name: 'Week 3', lecture: { list } }} />);
   await screen.findByRole('button', { name: webPage.save });
 
