@@ -5,6 +5,7 @@ import type { Box, Item, Measurements } from './measure.ts';
 /** Allows for rounding, and for letters being narrower than their boxes. */
 const TOLERANCE_PX = 2;
 const MIN_FONT_PX = 12;
+const MAX_FONT_SIZES = 6;
 const MIN_TOUCH_PX = 44;
 /** A scrolling area shows at least two lines. */
 const MIN_SCROLLER_PX = 44;
@@ -98,6 +99,20 @@ function findTinyText({ lines }: Measurements): string[] {
     .map(({ name, fontSize }) => `${name} is only ${fontSize.toFixed(1)} px high`);
 }
 
+function findExcessFontSizes({ lines }: Measurements): string[] {
+  const prose = lines.filter(({ isInDrawing, isEntry, isMiniature }) => !isInDrawing && !isEntry && !isMiniature);
+  const examples = new Map(prose.map(({ fontSize, name }) => [fontSize.toFixed(1), name]));
+  if (examples.size <= MAX_FONT_SIZES) return [];
+
+  const sizes = [...examples].sort(([a], [b]) => Number(a) - Number(b)).map(([size, name]) => `${size} px in ${name}`);
+  return [`the text has ${sizes.length} sizes: ${sizes.join(', ')}`];
+}
+
+function findRivalPrimaryButtons({ controls }: Measurements): string[] {
+  const names = controls.filter(({ isPrimary, inView }) => isPrimary && inView !== null).map(({ name }) => name);
+  return names.length > 1 ? [`there are ${names.length} primary buttons: ${names.join(', ')}`] : [];
+}
+
 function findSmallTouchTargets({ controls, isTouch }: Measurements): string[] {
   if (!isTouch) return [];
   return controls
@@ -156,4 +171,9 @@ const RULES = [
 /** Describes each fault of a screen in a sentence. */
 export function auditScreen(measurements: Measurements): string[] {
   return [...new Set(RULES.flatMap((rule) => rule(measurements)))];
+}
+
+/** Describes what competes for attention on a screen: too many sizes of text, or several primary buttons. */
+export function auditEmphasis(measurements: Measurements): string[] {
+  return [...findExcessFontSizes(measurements), ...findRivalPrimaryButtons(measurements)];
 }

@@ -3,6 +3,7 @@ import { learn } from '#features/learn/texts/en/learn.ts';
 import { author } from '#features/lecture/texts/en/author.ts';
 import { lectures } from '#features/lecture/texts/en/lectures.ts';
 import { LANGUAGE_NAMES } from '#texts/languages.ts';
+import { texts as chinese } from '#texts/zh-Hans/index.ts';
 import { en } from '../../../plugins/class/test/texts.ts';
 import { expect } from '../fixture.ts';
 import { waitUntilIdle } from '../idle.ts';
@@ -151,19 +152,31 @@ async function openInLecture(page: Page, { lecture, advances, address, kind }: I
   for (let count = 0; count < advances; count++) await press(page, 'ArrowRight');
 }
 
+async function openTools(page: Page, { isChinese }: Ingredients): Promise<void> {
+  const { topbar } = isChinese ? chinese : en;
+  await clickIfPresent(page, '.topbar > nav > [aria-haspopup="menu"]');
+  await clickIfPresent(page, `.menu-item:has-text("${topbar.tools}")`);
+}
+
 export async function composeScreen(page: Page, ingredients: Ingredients): Promise<void> {
   const { address, mode, kind, received } = ingredients;
   await open(page, address + MODE_PARAMETERS[mode]);
   await goToMoment(page, ingredients);
+  if (ingredients.unfoldsActions) await clickIfPresent(page, '.action-unfold');
   if (ingredients.hasWhatIf && kind !== 'script') await startWhatIf(page, ingredients);
   if (ingredients.debugger !== null) await openDebugger(page, ingredients.debugger);
   if (received !== null) await sendAndReceive(page, received);
 
   if (ingredients.lecture !== null) await openInLecture(page, ingredients);
 
+  const { detour } = ingredients;
+  if (detour === 'course' || detour === 'scenes')
+    await runCommand(page, detour === 'course' ? en.topbar.places.learn : en.topbar.scenes);
+
   if (ingredients.isSharing && ingredients.lecture !== 'editor') await runCommand(page, en.menus.share);
   if (ingredients.isChinese) await runCommand(page, en.menus.language(LANGUAGE_NAMES['zh-Hans']));
   // A command that cannot run says why.
   if (ingredients.hasNotice) await press(page, 'Control+y');
   if (ingredients.openRequest !== null) await openRequest(page, ingredients.openRequest);
+  if (detour === 'tools') await openTools(page, ingredients);
 }

@@ -60,6 +60,8 @@ export interface Ingredients {
   readonly answer: 'none' | 'user' | 'poll';
   /** Whether the user crashes or restarts a server in the past. */
   readonly hasWhatIf: boolean;
+  /** Whether the user clicks *What if…*, and does nothing with it yet. */
+  readonly unfoldsActions: boolean;
   readonly debugger: {
     readonly tab: 'story' | 'code' | 'spaceTime';
     readonly list: 'breakpoints' | 'watches' | null;
@@ -72,8 +74,10 @@ export interface Ingredients {
   readonly isOnTimeline: boolean;
   /** Whether the user opens the history of a request's row, or of one in the list of all requests. */
   readonly openRequest: 'row' | 'list' | null;
-  /** Whether the run is added to a lecture at the end, and shown in its editor or with its contents. */
+  /** Whether the run is added to a lecture at the end, and shown in its editor or from its title page. */
   readonly lecture: 'editor' | 'contents' | null;
+  /** Where the user goes from the run through *Menu*: into its group of tools, or to a tab of *Learn*. */
+  readonly detour: 'tools' | 'course' | 'scenes' | null;
 }
 
 function drawFreePlay(dice: RandomStream): string {
@@ -166,6 +170,7 @@ function drawSizes(dice: RandomStream, mode: Ingredients['mode'], isTouch: boole
 export function drawIngredients(seed: number): Ingredients {
   const dice = new RandomStream(seed, 221);
   const lectureDice = new RandomStream(seed, 1);
+  const detourDice = new RandomStream(seed, 2);
   const mode = dice.weightedKey({ app: 72, presentation: 14, speaker: 5, embed: 9 });
   const isPresented = mode === 'presentation' || mode === 'speaker';
   const isTouch = !isPresented && dice.chance(65);
@@ -195,6 +200,7 @@ export function drawIngredients(seed: number): Ingredients {
     advances: kind === 'free' ? 0 : dice.between(0, 7),
     answer: dice.pick(isPresented ? (['none', 'user', 'poll', 'poll'] as const) : (['none', 'user'] as const)),
     hasWhatIf: dice.chance(35),
+    unfoldsActions: new RandomStream(seed, 3).chance(15),
     debugger: mode === 'app' && dice.chance(35) ? { tab, list } : null,
     received: mode === 'app' && dice.chance(45) ? drawReceived(dice) : null,
     hasNotice: dice.chance(25),
@@ -202,5 +208,6 @@ export function drawIngredients(seed: number): Ingredients {
     isOnTimeline: mode === 'presentation' && dice.chance(30),
     openRequest: requestDice.pick([null, null, null, 'row', 'list'] as const),
     lecture: mode === 'app' && lectureDice.chance(20) ? lectureDice.pick(['editor', 'contents'] as const) : null,
+    detour: mode === 'app' && detourDice.chance(8) ? detourDice.pick(['tools', 'course', 'scenes'] as const) : null,
   };
 }

@@ -12,6 +12,7 @@ const PLAIN: Ingredients = {
   advances: 0,
   answer: 'none',
   hasWhatIf: false,
+  unfoldsActions: false,
   debugger: null,
   received: null,
   hasNotice: false,
@@ -19,6 +20,7 @@ const PLAIN: Ingredients = {
   isOnTimeline: false,
   openRequest: null,
   lecture: null,
+  detour: null,
 };
 
 const NINE_SERVERS = '#/run?servers=9&do=partition-S1-S2/S3-S4-S5-S6-S7-S8-S9@400ms,set-y-3@410ms&at=424ms';
@@ -151,6 +153,17 @@ const MEETINGS: Record<string, Partial<Ingredients>> = {
       [740, 360],
     ],
   },
+  'a poll above the unfolded actions': { ...poll('shared-voter'), unfoldsActions: true },
+  'a title page': {
+    isTouch: false,
+    lecture: 'contents',
+    sizes: [
+      [1366, 650],
+      [768, 1024],
+      [360, 640],
+    ],
+  },
+  'the tools in the menu': { detour: 'tools', sizes: [[360, 640]] },
   'a poll on an index': poll('safe-to-apply'),
   'a what-if above the timeline’s tools': {
     ...poll('two-leaders'),

@@ -33,6 +33,8 @@ interface TextLine extends Item {
   readonly isUnderSticky: boolean;
   /** Whether it belongs to a drawing, or stands on one on purpose. */
   readonly isInDrawing: boolean;
+  /** Whether it is a log entry in a sentence, which is drawn like its cell. */
+  readonly isEntry: boolean;
 }
 
 interface Control extends Item {
@@ -40,6 +42,7 @@ interface Control extends Item {
   readonly needsTouchSize: boolean;
   /** Whether the screen is of little use without it: an action on the run, the way on or back, or an answer. */
   readonly isMainAction: boolean;
+  readonly isPrimary: boolean;
 }
 
 /** A part of a drawing, as far as it is in view. */
@@ -204,6 +207,7 @@ export function measurePage(): Measurements {
       coveredBy: element.matches(':disabled') ? null : findCover(placed.inView, isCover, owner),
       // The marks of a story are as far apart as its lanes and rows, and lines of code and a table's rows as their text.
       needsTouchSize: element.matches(FIELDS) && drawing === null && element.closest('.code-line, .processes') === null,
+      isPrimary: element.matches('.primary:enabled'),
       isMainAction:
         root === document.body &&
         element.matches(MAIN_ACTIONS) &&
@@ -272,6 +276,7 @@ export function measurePage(): Measurements {
           isUnderSticky:
             !stickies.includes(element) && stickies.some((sticky) => intersect(box, boxOf(sticky)) !== null),
           isInDrawing: element.closest('svg, .cluster-view') !== null,
+          isEntry: element.closest('.mention-entry') !== null,
           blocks,
         };
       });

@@ -1,6 +1,6 @@
 import { firstSeed, sampleSize } from '../../level.ts';
 import { expect, test } from '../fixture.ts';
-import { auditScreen } from './audit.ts';
+import { auditEmphasis, auditScreen } from './audit.ts';
 import { composeScreen } from './compose.ts';
 import { drawIngredients, SIZES_PER_SEED } from './ingredients.ts';
 import { KNOWN_MEETINGS } from './known-meetings.ts';
@@ -36,7 +36,7 @@ for (const { name, ingredients } of [...RANDOM, ...KNOWN_MEETINGS]) {
         const timeline = page.locator('body:not(:has(dialog:modal))').getByRole('slider').first();
         if (ingredients.isOnTimeline && (await timeline.isVisible())) await timeline.hover();
         const measurements = await measure(page);
-        const faults = auditScreen(measurements);
+        const faults = [...auditScreen(measurements), ...auditEmphasis(measurements)];
         const path = `.cache/random-screens/${name.replaceAll(' ', '-')}-${viewport.width}x${viewport.height}.png`;
         if (faults.length > 0 || KEEPS_PICTURES) await page.screenshot({ path });
 
