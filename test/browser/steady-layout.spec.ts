@@ -130,3 +130,11 @@ test('a field of the scene editor grows with its text, also in a browser without
   expect(clientHeight).toBeGreaterThan(60);
   expect(scrollHeight).toBeLessThanOrEqual(clientHeight + 1);
 });
+
+test('Start stands by its sentence in the reading column', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openPage(page, '#/scene/split-vote');
+  const { y = 0, height = 0 } = (await page.locator('.reading-column .headline').boundingBox()) ?? {};
+  const start = await page.getByRole('button', { name: en.scenePlayback.start, exact: true }).boundingBox();
+  expect(start?.y).toBeLessThan(y + height + 48);
+});
