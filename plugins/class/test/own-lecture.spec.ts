@@ -204,6 +204,7 @@ test('a script goes into a lecture, is presented and polled, survives a live cra
       browser,
       await teach.getByRole('textbox', { name: figures.course.link }).inputValue(),
     );
+    await student.locator('.contents-item').first().click();
     await expect(student.locator('.headline-main')).toHaveText('Who takes over?');
     expect((await getPageScenario(student)).script?.text).toBe(SCRIPT.replace(`note: ${NOTE}`, ''));
   } finally {

@@ -5,6 +5,7 @@ import { CardMenu } from '#features/learn/card-menu.tsx';
 import { returnToOriginal } from '#page/commands/arrow-keys.ts';
 import { Button } from '#page/controls/button.tsx';
 import { scrollIntoSight } from '#page/input/scrolling.ts';
+import { isSmallScreen } from '#page/layout/viewport.ts';
 import { FeatureSlot } from '#page/loading/feature-slot.tsx';
 import { getActiveLecture, getOriginalPosition, openItem, openLecture } from '#page/scene/playlist.ts';
 import { useSceneTitle } from '#page/scene/playlist-schedule.ts';
@@ -20,7 +21,7 @@ import { leavePlaylist } from '#page/store/view/page-actions.ts';
 import { showContents } from '#page/store/view/view-actions.ts';
 import { Icon } from '#picture/svg/icons.tsx';
 import { groupItems } from '#scenario/library/overlays.ts';
-import type { ClassWhatIf, Lecture, PlaylistItem } from '#scenario/library/playlist.ts';
+import type { ClassWhatIf, PlaylistItem } from '#scenario/library/playlist.ts';
 import { ItemPicture } from './item-picture.tsx';
 import { listProgressKeys } from './item-progress.ts';
 import { getLectureName } from './lecture-names.ts';
@@ -94,6 +95,9 @@ function Contents() {
   const name = useAppState(({ language }) => getLectureName(lecture, language));
   const openIndex = useAppState((state) => getOriginalPosition(state, state.linkOptions)?.index);
   const all = useSyncExternalStore(persistedProgress.subscribe, persistedProgress.get);
+  const isOwn = useSyncExternalStore(lectureStore.subscribe, () => findStoredVersion(lecture)) !== undefined;
+  // A lecture hall's computer opens the link without having the lecture.
+  const offersPresenting = useAppState(({ viewport }) => !isSmallScreen(viewport.screen)) || isOwn;
 
   const keys = listProgressKeys(lecture);
   const rows = lecture.list.map((item, index): Row => ({ item, index, progress: all[keys[index] ?? ''] }));
@@ -133,33 +137,28 @@ function Contents() {
           ))}
         </div>
       )}
-      <LecturerLine lecture={lecture} />
-      {next !== undefined && (
-        <Button variant="primary" onClick={() => void start(next)}>
-          {hasBegun || next.index > 0 ? scenePlayback.goOn : scenePlayback.start}
-        </Button>
-      )}
+      {isOwn && findSameLecture(lecture) === undefined && <p>{lectures.version.inContents}</p>}
+      <div className="contents-buttons">
+        {next !== undefined && (
+          <Button variant="primary" onClick={() => void start(next)}>
+            {hasBegun || next.index > 0 ? scenePlayback.goOn : scenePlayback.start}
+          </Button>
+        )}
+        {offersPresenting && (
+          <Button
+            variant="secondary"
+            onClick={() => void openLecture(lecture, 0, () => openDialog({ kind: 'present' }))}
+          >
+            {lectures.present}
+          </Button>
+        )}
+      </div>
       <ol>
         {groupItems(lecture.list).map(({ start, end }) => (
           <ContentsRow key={start} pages={rows.slice(start, end)} isCurrent={current >= start && current < end} />
         ))}
       </ol>
     </nav>
-  );
-}
-
-/** Offers to present a lecture that is the user's own, and says if it is another version than the stored one. */
-function LecturerLine({ lecture }: { readonly lecture: Lecture }) {
-  const { lectures } = useFeatureTexts(getLectureTexts);
-  const stored = useSyncExternalStore(lectureStore.subscribe, () => findStoredVersion(lecture));
-  if (stored === undefined) return null;
-  return (
-    <p className="contents-lecturer">
-      {findSameLecture(lecture) === undefined && <span>{lectures.version.inContents}</span>}
-      <Button variant="secondary" onClick={() => void openLecture(lecture, 0, () => openDialog({ kind: 'present' }))}>
-        {lectures.present}
-      </Button>
-    </p>
   );
 }
 
