@@ -3,7 +3,8 @@
 // the quick tests. The name `plugins` removes all plugins at once. `find-run` and `export` take along the features that import them.
 //
 // A feature is its folder, its entries in the two lists, and the tests and scripts that import it, directly or through
-// helpers. A built-in one also takes along the tests of the manual, which describes it.
+// helpers. A built-in one also takes along the tests of the manual, which describes it. Its `slots.d.ts` stays, since
+// other features fill those slots.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
@@ -94,7 +95,7 @@ function listFilesOf(feature: string): Set<string> {
   const isPlugin = feature === 'plugins' || plugins.includes(feature);
   const isOwn = (file: string): boolean =>
     isPlugin ? file.startsWith(pluginFolder) : file.includes(`features/${feature}/`) || file.startsWith('test/docs/');
-  const found = new Set(files.filter(isOwn));
+  const found = new Set(files.filter((file) => isOwn(file) && !file.endsWith('/slots.d.ts')));
 
   // The loop also visits the files that it adds.
   for (const imported of found)

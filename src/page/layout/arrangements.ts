@@ -102,7 +102,7 @@ function toArrangement([mainPanes = [], ...others]: Slots, inputs: Inputs): Arra
   const main = createSlot(mainPanes, inputs);
   const beside = others.map((panes) => createSlot(panes, inputs));
   const activePanes = [main, ...beside].map(({ active }) => active);
-  const question = scene.features?.card === 'wideAnswers' ? 'poll' : 'plain';
+  const answers = scene.features?.card === 'wideAnswers' ? 'wide' : 'plain';
   // In a scene, the actions would compete with "Continue", although its author needs them.
   const isSceneRead = scene.needs !== null && !scene.isScriptOpen && scene.features?.side === undefined;
   return {
@@ -110,7 +110,7 @@ function toArrangement([mainPanes = [], ...others]: Slots, inputs: Inputs): Arra
     tabs: null,
     main,
     beside,
-    stage: scene.needs && arrangeStage(scene.needs, activePanes, screen, scene.showsQuestion ? question : null),
+    stage: scene.needs && arrangeStage(scene.needs, activePanes, screen, scene.showsQuestion ? answers : null),
     hasHeadline: true,
     hasEventCard: false,
     foldsActions: isSceneRead && !view.areActionsUnfolded,

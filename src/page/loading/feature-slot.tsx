@@ -1,20 +1,19 @@
-import type { ComponentType } from 'react';
+import type { ComponentType, PropsWithChildren } from 'react';
 import { type FeatureSlotProps, getFeatures, type PaneProps, useFeatures, useHasStarted } from '../store/feature.ts';
 import { LoadingPlaceholder } from './error-boundary.tsx';
 import { isLazy } from './lazy-component.ts';
 
-/** Renders the components that the features contribute to the slot named by `at`. */
+/** Renders the components that the features contribute to the slot named by `at`, or its children if none does. */
 export function FeatureSlot<P extends keyof FeatureSlotProps>({
   at,
   ...slotProps
 }: { readonly at: P } & FeatureSlotProps[P]) {
-  return useFeatures().map(({ slots }, index) => {
-    // `FeatureSlotProps` pairs each slot with its props, but TypeScript cannot correlate the two through the type
-    // parameter.
-    const Component = slots?.[at] as ComponentType<object> | undefined;
-    // biome-ignore lint/suspicious/noArrayIndexKey: the list of features never changes
-    return Component && <Component key={index} {...slotProps} />;
-  });
+  // `FeatureSlotProps` pairs each slot with its props, but TypeScript cannot correlate the two through the type parameter.
+  const components = useFeatures().flatMap(({ slots }) => (slots?.[at] as ComponentType<object> | undefined) ?? []);
+  if (components.length === 0) return <>{(slotProps as PropsWithChildren).children}</>;
+
+  // biome-ignore lint/suspicious/noArrayIndexKey: the list of features never changes
+  return components.map((Component, index) => <Component key={index} {...slotProps} />);
 }
 
 /** Loads a slot's lazy components, so that they appear in its first render. Failed loads are retried on render. */

@@ -18,7 +18,6 @@ import { focusInSight } from '../input/scrolling.ts';
 import { FeatureSlot } from '../loading/feature-slot.tsx';
 import { lazyComponent } from '../loading/lazy-component.ts';
 import { createCommandContext, hasKey, isEnabled } from '../store/command.ts';
-import { useFeatures } from '../store/feature.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { isPresentationMode } from '../store/selectors.ts';
 import { appStore } from '../store/store.ts';
@@ -251,10 +250,9 @@ function MarkOrArrival({
   readonly mark: DrawnMark;
   readonly isOwnCard: boolean;
 }) {
-  const hasDebugger = useFeatures().some(({ slots }) => slots?.arrival !== undefined);
   const heading = <MarkHeading id={id} mark={mark} />;
   const { from, to, ordinal } = mark.meaning;
-  if (!isOwnCard || !hasDebugger || from === undefined || to === undefined || ordinal === undefined) return heading;
+  if (!isOwnCard || from === undefined || to === undefined || ordinal === undefined) return heading;
 
   return (
     <FeatureSlot at="arrival" from={from} to={to} ordinal={ordinal}>

@@ -2,12 +2,9 @@ import type { ComponentType, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { BrokenRuleName } from '#engine/broken-rules/broken-rules.ts';
 import type { ClusterAction } from '#engine/cluster/types.ts';
-import type { RuleName } from '#raft/rules/catalog.ts';
 import type { SearchGoal } from '#scenario/conditions/goal.ts';
 import type { CourseStepKind } from '#scenario/library/course.ts';
-import type { Lecture, SceneRef } from '#scenario/library/playlist.ts';
 import type { LinkViewOptions } from '#scenario/links/scene-link.ts';
-import type { Scenario } from '#scenario/types.ts';
 import type { Language } from '#texts/index.ts';
 import type { Timeline } from '#timeline/timeline.ts';
 import type { CommandContext, UiCommand } from './command.ts';
@@ -21,7 +18,7 @@ import type { DialogParams, DialogRequest, MenuTarget, RouteName } from './view/
 
 /**
  * The extension points through which a feature plugs into the page. The page knows features only through this interface, so
- * removing one means deleting its folder and its line in src/features/list.ts. Heavy code is loaded on demand.
+ * removing one means deleting its code and its line in src/features/list.ts. Heavy code is loaded on demand.
  */
 export interface Feature {
   readonly dialogs?: { readonly [K in keyof DialogParams]?: ComponentType<{ readonly request: RequestFor<K> }> };
@@ -129,7 +126,10 @@ export interface PaneProps extends Record<Exclude<PaneId, 'cluster' | 'picture' 
   repairs: object;
 }
 
-/** The slots in which features can render, with the props of each. Every route is a slot too, and receives its subpage. */
+/**
+ * The slots that the page shows, with the props of each. Every route is a slot too, and receives its subpage. A feature
+ * adds the slots that it shows itself in its `slots.d.ts`.
+ */
 export interface FeatureSlotProps extends Record<RouteName, { readonly part: string }> {
   /** At the top of the page, after the title. */
   title: object;
@@ -139,35 +139,18 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   card: object;
   /** Above the picture, while the debugger's column stands beside it. */
   abovePicture: object;
-  /** On the Learn page, among the links below the chapters. */
-  courseLinks: object;
-  /** On the Learn page, a row below the last chapter. */
-  afterCourse: object;
-  /** On the Teach page, an item in the menu of homework. */
-  homework: object;
-  /** In a dialog that sets homework, for a button that leads to grading it. */
-  grading: object;
   /** A pane beside the whole picture, also in a presentation. */
   side: object;
-  /** Among the kinds of exercise on the Practise page. */
-  exercises: object;
   /** Beside the headline. */
   head: object;
-  /**
-   * Replaces the answer options of a question. `children` are the default options, which the feature may render instead.
-   */
+  /** Replaces the answer options of a question. `children` are the default options, which the feature may render. */
   answers: { readonly children: ReactNode };
-  /** `speaker` replaces the page in the speaker's window; `speakerNotes` appears there above the notes. */
+  /** In place of the page, in the speaker's window. */
   speaker: object;
-  speakerNotes: object;
-  /** Among the what-ifs of the speaker's window. What it positions absolutely covers the picture and its controls. */
-  speakerTools: object;
   /** Below a slide, outside a presentation. */
   slideFoot: object;
   /** Beside an event's description. */
   event: { readonly timeline: Timeline; readonly step: number };
-  /** Beside a check of an event, and in the card of a line of the code. */
-  decision: { readonly rule: RuleName };
   /**
    * Beside the name of an invariant, property or rule, for a button that searches for a run that reaches `goal`.
    * For a rule that is broken on purpose, `breaking`, the button opens its demonstration instead.
@@ -180,38 +163,10 @@ export interface FeatureSlotProps extends Record<RouteName, { readonly part: str
   };
   /** Below a question that the feature generated, for the score so far. */
   quizScore: object;
-  /** On the Teach page, an item in the list of what else a lecturer needs. */
-  forLecturers: object;
   /** In place of the app, while a feature's layout needs ask for that. */
   screen: object;
-  /** For the button that shares a scene or a lecture. `name` stands in for a title that it lacks. */
-  scenes: { readonly name: string; readonly lecture: Lecture };
-  /** In the dialog that shares a lecture. `onAddress` is told where the user has uploaded its web page. */
-  lecturePage: {
-    readonly name: string;
-    readonly lecture: Lecture;
-    readonly withSpeakerNotes: boolean;
-    readonly onAddress: (address: string | undefined) => void;
-  };
   /** On the screen after a presentation's last item. */
   closing: object;
-  /** On the card of a scene of the library. */
-  sceneCard: { readonly scene: SceneRef; readonly title: string };
-  /** Beside the harm in the demonstration of a broken rule. */
-  cause: { readonly rule: BrokenRuleName; readonly scenario: Scenario };
-  /** Among the buttons of a counterexample, which have this class. */
-  counterexample: { readonly className: string; readonly getScenario: () => Scenario };
-  /** Below the text in the script editor. `edit` replaces the text, and goes to `line`. */
-  scriptEnd: {
-    readonly text: string;
-    /** True if the user has just broken a rule to let the last line happen, and wants to see what comes of it. */
-    readonly asksForOutcome: boolean;
-    readonly edit: (edit: { readonly text: string; readonly line: number; readonly playFrom?: number }) => void;
-  };
-  /** Below edited code. `children` are further remarks for the list of tests. */
-  codeVerdict: { readonly children?: ReactNode };
-  /** Where somebody's bug may not be on offer, for a button that opens the code editor, at the line of `rule`. */
-  ownBug: { readonly className: string; readonly rule?: RuleName; readonly onOpen?: () => void };
   /** At the top of the help dialog. */
   help: object;
   /** At the top of the share dialog, for what the user must know before copying the link of a run. */
