@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { getSolution } from '#features/build-raft/model/solution.ts';
 import type { createGifEncoder } from '#features/export/gif.ts';
 import { codeVerdict } from '#features/find-run/texts/en/code-verdict.ts';
+import { author } from '#features/lecture/texts/en/author.ts';
 import { bundleForAnyEngine } from '../../scripts/lib/bundle.ts';
 import { en } from '../english.ts';
 import { MAKES_PICTURES, saveDocScreenshot } from './doc-picture.ts';
@@ -16,6 +17,7 @@ import { openPage } from './raftlight.ts';
 const PARTITION_RECORDING = 'docs/images/partition.gif';
 const EDIT_RECORDING = 'docs/images/edit.gif';
 const LAB_PICTURE = 'docs/images/lab.webp';
+const LECTURE_PICTURE = 'docs/images/own-slides.webp';
 const SIZE = { width: 1200, height: 660 };
 /** The encoder's frame rate. */
 const FRAME_MS = 100;
@@ -147,4 +149,56 @@ test('the lab shows a second vote at its line', { tag: '@release' }, async ({ pa
   await expect(page.locator('.program-fault')).toContainText('§5.2');
   await waitUntilIdle(page);
   await saveDocScreenshot(page, LAB_PICTURE);
+});
+
+const SLIDES = [
+  ['Electing a leader', 'Distributed systems, week 3'],
+  ['Terms', 'Each term begins with an election.', 'A server votes once in each term.'],
+  ['What if two servers ask at once?', 'The votes can split.', 'Then the term has no leader.'],
+  ['Random timeouts', 'Each server waits for a different time.', 'One of them usually asks first.'],
+  ['Next week', 'How the leader copies its log'],
+];
+const SLIDE_STYLE = `
+  @page { size: 960px 540px; margin: 0 }
+  body { margin: 0; font: 36px sans-serif }
+  section { height: 540px; break-after: page }
+  h1 { margin: 0 0 60px; padding: 50px 60px; background: #14406b; color: white; font-size: 48px }
+  p { margin: 24px 60px }`;
+
+async function printSlides(page: Page): Promise<Buffer> {
+  const printer = await page.context().newPage();
+  const sections = SLIDES.map(([title, ...lines]) => `<section><h1>${title}</h1><p>${lines.join('<p>')}</section>`);
+  await printer.setContent(`<style>${SLIDE_STYLE}</style>${sections.join('')}`);
+  const pdf = await printer.pdf({ preferCSSPageSize: true, printBackground: true });
+  await printer.close();
+  return pdf;
+}
+
+test('a live scene goes between the pages of a PDF', { tag: '@release' }, async ({ page }) => {
+  expect(readFileSync('README.md', 'utf8')).toContain(LECTURE_PICTURE);
+  const click = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+  const tiles = page.locator('.filmstrip li b');
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('./#/teach');
+  await waitUntilIdle(page);
+
+  await page.evaluate(
+    (bytes) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([new Uint8Array(bytes)], 'Electing a leader.pdf'));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    [...(await printSlides(page))],
+  );
+  await tiles.nth(2).click();
+  await waitUntilIdle(page);
+  for (const name of [author.add.label, author.add.library, `${author.add.label}: Split vote`, author.done])
+    await click(name);
+
+  await expect(tiles).toHaveText(SLIDES.map(([title = '']) => title).toSpliced(3, 0, 'Split vote'));
+  await tiles.nth(3).click();
+  await waitUntilIdle(page);
+  await page.keyboard.press('PageDown');
+  await waitUntilIdle(page);
+  await saveDocScreenshot(page, LECTURE_PICTURE);
 });
