@@ -55,6 +55,7 @@ export async function findClusterDrawingProblems(page: Page, world: World, isSto
       ...findCoveredByMessages(drawn),
       ...findClipped(drawn),
       ...hidden,
+      ...(await page.evaluate(findShapelessServers)),
     ]),
   ];
 }
@@ -159,6 +160,21 @@ function findHiddenElements(): string[] {
     return over?.closest('.cluster-view')
       ? []
       : [`the cluster is hidden by ${over?.getAttribute('class') ?? 'the edge'}`];
+  });
+}
+
+/** Runs in the page, where a style sheet can take a server's outline or fill away. */
+function findShapelessServers(): string[] {
+  return [...document.querySelectorAll('.server-node')].flatMap((server) => {
+    const shapes = [...server.querySelectorAll('circle.timer-arc, .server-disc > *')].filter((shape) =>
+      shape.checkVisibility({ opacityProperty: true, visibilityProperty: true }),
+    );
+    const hasPaint = (part: 'stroke' | 'fill', shape: Element): boolean => getComputedStyle(shape)[part] !== 'none';
+    const isGap = (shape: Element): boolean => shape.getAttribute('stroke') === 'var(--surface-page)';
+    const isWhole =
+      shapes.some((shape) => hasPaint('fill', shape)) &&
+      shapes.some((shape) => hasPaint('stroke', shape) && !isGap(shape));
+    return isWhole ? [] : [`${server.textContent} has no outline or no fill`];
   });
 }
 

@@ -5,6 +5,7 @@ import { estimateMaxTextWidth } from '#picture/layout/text-metrics.ts';
 import type { FigureMark, TextMark } from '#picture/marks/mark.ts';
 import { sampleCases } from '../level.ts';
 import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from './moments.ts';
+import { findShapelessServers } from './server-shapes.ts';
 
 /** Returns the texts of a figure with their absolute positions. */
 function collectTexts(marks: readonly FigureMark[], x = 0, y = 0): TextMark[] {
@@ -58,6 +59,7 @@ describe.each(sampleCases(SAMPLE_SCENE_MOMENTS, 3))('%s at %i ms', (id, atMs) =>
         expect(isInside, `${view}: ${mark.text} is inside`).toBe(true);
       }
       expect(findOverlappingTexts(marks), view).toEqual([]);
+      expect(findShapelessServers(marks), view).toEqual([]);
     }
   });
 });

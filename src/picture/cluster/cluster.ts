@@ -157,7 +157,7 @@ function layOutAnnotations(
   // Timers are not labelled in a script or a steering command, at the answer to a question, or at a stop that is about messages.
   const isAboutMessages = layer !== undefined && (layer.accented.length > 0 || layer.namesOnlySubject);
   const hasOtherSubject = layer !== undefined && (layer.isAnswer || (layer.isStop && isAboutMessages));
-  const labelsTimers = !isDriven(spec, world) && !hasOtherSubject;
+  const labelsTimers = !isDriven(spec, world) && !hasOtherSubject && context.omits?.includes('timers') !== true;
   addHostWords(annotations, world, context, { labelsTimers, frozenSubject: layer?.frozenSubject });
   addSlowWords(annotations, world, context);
 

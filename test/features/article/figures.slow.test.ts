@@ -5,6 +5,7 @@ import { drawPanels } from '#features/article/pictures/draw.ts';
 import { tellStory } from '#features/article/pictures/story.ts';
 import { figureToSvg } from '#picture/svg/svg.ts';
 import { listRowFacts } from '#story/facts/row-facts.ts';
+import { findShapelessServers } from '../../picture/server-shapes.ts';
 import { FIGURE_NAMES, listRuns } from './figures.ts';
 
 /** The words by which each mark gives itself away in a picture. */
@@ -33,6 +34,7 @@ describe.each(SETTABLE_NAMES)('%s', (name) => {
       sizes.add(String(panels.map(({ width, height }) => (picture.kind === 'story' ? width : [width, height]))));
       const withHandle = findDrag(run) === null ? 0 : picture.kind === 'story' ? 2 : 1;
       expect(panels.filter(({ handle }) => handle !== undefined)).toHaveLength(withHandle);
+      expect(panels.flatMap(({ marks }) => findShapelessServers(marks))).toEqual([]);
       if (picture.kind === 'groups') continue;
       const svg = panels.map((panel) => figureToSvg({ ...panel, title: '' }, 'light')).join('');
       for (const [mark, words] of hidden) expect(words.test(svg), `${mark} at ${run.setting.join()}`).toBe(false);

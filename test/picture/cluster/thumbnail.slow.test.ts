@@ -4,11 +4,14 @@ import { drawThumbnail } from '#picture/cluster/thumbnail.ts';
 import { COURSE_CHAPTERS } from '#scenario/library/course.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { en } from '#texts/en/index.ts';
+import { findShapelessServers } from '../server-shapes.ts';
 
 async function draw(id: string): Promise<string> {
   const scene = await loadSceneScenario(id);
   assert(scene.ok);
-  return JSON.stringify(runToCompletion(drawThumbnail(scene.value, en)));
+  const marks = runToCompletion(drawThumbnail(scene.value, en));
+  expect(findShapelessServers(marks)).toEqual([]);
+  return JSON.stringify(marks);
 }
 
 it.each([

@@ -146,7 +146,7 @@ const TOY_SIZE = getRingSize(1);
 export function drawToy(run: FigureRun, atMs: number, pace?: Pace): Panel {
   const input = getInput(run, atMs);
   const layout = layOutRing(input, TOY_SIZE);
-  const ring = omitClasses(drawRing({ ...input, pace }, TOY_SIZE), /timer-arc|timeout-word|callout/);
+  const ring = drawRing({ ...input, pace, omits: ['terms', 'timers'] }, TOY_SIZE);
   const values = layout.servers.flatMap((server) => {
     const { x, y } = getHostPosition(layout, server);
     const value = evaluate(run, `S${server}.machine["x"]`, input.step);
