@@ -3,6 +3,8 @@ import { findSceneEnd, simulateToLastStop } from '#analysis/questions/locate-sto
 import { at } from '#base/assert.ts';
 import { compileScript } from '#languages/script/model/compile.ts';
 import { createFigureInput, type FigureInput } from '#picture/figure-input.ts';
+import { type Box, boxAround, ORIGIN, type Point } from '#picture/layout/point.ts';
+import { estimateTextWidth } from '#picture/layout/text-metrics.ts';
 import type { FigureMark } from '#picture/marks/mark.ts';
 import { loadSceneScenario } from '#scenario/library/scene.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
@@ -16,6 +18,17 @@ export function flatten(marks: readonly FigureMark[]): FigureMark[] {
 
 export function readTexts(marks: readonly FigureMark[]): string[] {
   return flatten(marks).flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
+}
+
+/** Returns the boxes that the letters of the centred texts fill. */
+export function listTextBoxes(marks: readonly FigureMark[], origin: Point = ORIGIN): (Box & { text: string })[] {
+  return marks.flatMap((mark) => {
+    if (mark.kind === 'group') return listTextBoxes(mark.marks, { x: origin.x + mark.x, y: origin.y + mark.y });
+    if (mark.kind !== 'text' || mark.anchor !== 'middle') return [];
+
+    const half = { width: estimateTextWidth(mark.text, mark.size) / 2, height: 0.36 * mark.size };
+    return { ...boxAround({ x: origin.x + mark.x, y: origin.y + mark.y - half.height }, half), text: mark.text };
+  });
 }
 
 /** Returns the moment of a stop's answer, or the end of the run. */

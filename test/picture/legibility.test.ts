@@ -23,7 +23,7 @@ it('the sides of a partition in the story are two greys', () => {
 });
 
 it.each([26, 28, 31])('an entry of %i px in height is not squeezed by the one that it has replaced', (height) => {
-  const cell = { width: 56, height, term: 5, command: 'k=7', look: 'committed' } as const;
+  const cell = { width: 52, height, term: 5, command: 'k=7', look: 'committed' } as const;
   const marks = drawLogCell({ ...cell, server: 1, index: 2, replacedTerm: 4, replacedCommand: 'k=6' });
   expect(readTexts(marks)).toEqual(['5', 'k=7']);
   expect(marks).toMatchObject([

@@ -15,7 +15,7 @@ import {
   formatCommandNumber,
   measureSessionColumn,
 } from './table-sessions.ts';
-import { drawCatchUp, drawReplacement, drawSearch, getCardGrid } from './table-trail.ts';
+import { drawCatchUp, drawReplacedEntries, drawSearch, getCardGrid } from './table-trail.ts';
 
 /** Puts the trail and the sessions together as a layer of the server table. */
 
@@ -53,7 +53,7 @@ export function createHistoryLayer(
     measureSessions: (tableWidth) => (hasSessions ? measureSessionColumn(spec, tableWidth) : 0),
     formatCommandNumber: (entry) => formatCommandNumber(entry, view),
     getCardGrid: (grid, address) => getCardGrid(catchUp, grid, address),
-    drawReplacement: (cells, grid, y) => drawReplacement(cells, grid, y, subject),
+    drawReplacedEntries: (row, rows, grid) => drawReplacedEntries(row, rows, grid, subject),
     draw: (grid, rows, hasTwoTallies) => {
       // Two tallies are the point of their moment, and have crosses and connectors of their own.
       const searches = hasTwoTallies ? [] : trail.searches.filter(({ follower }) => follower !== catchUp?.envelope.to);

@@ -1,7 +1,7 @@
 import type { Entry } from '#raft/log.ts';
 import type { ErasedEntries } from '#story/trail.ts';
 import type { FigureMark } from '../marks/mark.ts';
-import type { LogCell, RowWithCells } from './log-cell.ts';
+import type { RowWithCells } from './log-cell.ts';
 import type { LogGrid } from './log-grid.ts';
 import type { TableNote } from './table-note.ts';
 
@@ -15,6 +15,6 @@ export interface HistoryLayer {
   readonly formatCommandNumber: (entry: Entry) => string | null;
   readonly getCardGrid: (grid: LogGrid, address: number) => LogGrid;
   readonly draw: (grid: LogGrid, rows: readonly RowWithCells[], hasTwoTallies: boolean) => TableNote;
-  /** Draws the entries that these cells have replaced in the line at `y`. Null if one line cannot say it. */
-  readonly drawReplacement: (cells: readonly LogCell[], grid: LogGrid, y: number) => FigureMark | null;
+  /** Draws the entries that a row has replaced beside its log. Null if there are none, or no room. */
+  readonly drawReplacedEntries: (row: RowWithCells, rows: readonly RowWithCells[], grid: LogGrid) => FigureMark | null;
 }

@@ -1,18 +1,21 @@
 import type { Address } from '#engine/simulation/types.ts';
-import { type Box, ORIGIN } from '../layout/point.ts';
+import { captionAt, horizontalLine } from '../figure-input.ts';
+import { FontSize } from '../layout/font-size.ts';
+import type { Box } from '../layout/point.ts';
 import { countDisplayColumns } from '../layout/text-metrics.ts';
-import { type FigureMark, groupAt, withMeaning } from '../marks/mark.ts';
+import { type FigureMark, type GroupMark, groupAt, type TextMark, withMeaning } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
 import { drawEntryCell, type EntryCell, getLabelBox, layOutEntry } from './entry-cell.ts';
 import type { LogRowData } from './log-facts.ts';
-import { MONO_LETTER_WIDTH } from './log-grid.ts';
+import { MONO_LETTER_WIDTH, ONE_LINE_CELL_PADDING } from './log-grid.ts';
 
 export const MIN_COMMAND_LETTERS = 3;
 const REPLACED_CELL_HEIGHT = 20;
 /** An old entry behind a new one sticks out of the cell by this much. */
 const OVERHANG = { x: 2, y: 3 };
-const SHARED_CELL_GAP = 2;
-const SHARED_CELL_PADDING = 4;
+const SHARED_CELL_GAP = 3;
+/** The width of a term's strip, and the space around a label. */
+const LABEL_PADDING = 9;
 
 /** A cell of the log grid. Its term is 0 if the log has no entry there. */
 export interface LogCell extends Box, EntryCell {
@@ -46,64 +49,67 @@ function getCellMeaning({ server, index, term, command, look, isUnwritten, isCon
 }
 
 /**
- * Draws a cell. A replaced entry stands to the left of the new one, if the new one stays whole. Otherwise
- * it lies behind the new one, and only its outline shows.
+ * Draws a cell. A replaced entry stands to the left of the new one, if both are legible there. Otherwise it lies behind
+ * the new one, and only its outline shows.
  */
 export function drawLogCell(cell: ReplacingCell): FigureMark[] {
-  const { server, index, width, replacedTerm, replacedCommand = '' } = cell;
+  const { server, index, replacedTerm: term, replacedCommand: command = '' } = cell;
   if (cell.term === 0) return [];
 
   const meaning = getCellMeaning(cell);
-  if (replacedTerm === undefined) return withMeaning(meaning, drawEntryCell(cell));
+  if (term === undefined) return withMeaning(meaning, drawEntryCell(cell));
 
-  const sharing = listSharings(cell, replacedTerm).find(({ current }) => staysWhole(current, cell));
-  const current = sharing?.current ?? cell;
+  const behind = groupAt(OVERHANG, drawEntryCell({ ...cell, look: 'removed' }).slice(0, 1));
+  const { old, current } = shareCell(cell, term, command) ?? { old: behind, current: cell };
   return [
-    groupAt(ORIGIN, [drawReplacedEntry(cell, sharing?.old)], {
-      className: 'replaced-entry',
-      meaning: { kind: 'removedEntry', server, index, term: replacedTerm, detail: replacedCommand },
-    }),
-    groupAt({ x: width - current.width, y: 0 }, drawEntryCell(current), { meaning }),
+    { ...old, className: 'replaced-entry', meaning: { kind: 'removedEntry', server, index, term, detail: command } },
+    groupAt({ x: cell.width - current.width, y: 0 }, drawEntryCell(current), { meaning }),
   ];
 }
 
-/** `old` is the part of the cell that the replaced entry gets, if any. */
-function drawReplacedEntry(cell: EntryCell, old: EntryCell | undefined): FigureMark {
-  const marks = drawEntryCell(old ?? { ...cell, look: 'removed' });
-  if (old !== undefined) return groupAt({ x: 0, y: cell.height - old.height }, marks);
-  return groupAt(
-    OVERHANG,
-    marks.filter(({ kind }) => kind === 'rect'),
-  );
-}
-
-/** Whether an entry in a part of its cell keeps all of its text, its tab's side, and some padding. */
-function staysWhole(part: EntryCell, whole: EntryCell): boolean {
-  const describeLayout = (cell: EntryCell): string => {
-    const { tab, labels } = layOutEntry(cell);
-    return [tab.width === cell.width, ...labels.map(({ text }) => text)].join();
-  };
-  return describeLayout({ ...part, width: part.width - 2 * SHARED_CELL_PADDING }) === describeLayout(whole);
-}
-
-interface Sharing {
-  readonly old: EntryCell;
-  readonly current: EntryCell;
-}
-
-/** Lists the ways of sharing a cell, those that show the old command first. */
-function listSharings(cell: ReplacingCell, term: number): Sharing[] {
-  const { width, height, replacedCommand: command = '' } = cell;
-  const removed = { term, command, isConfiguration: false, look: 'removed' } as const;
-  const termWidth = String(Math.max(cell.term, term)).length * MONO_LETTER_WIDTH + SHARED_CELL_PADDING;
-  const commandWidth = countDisplayColumns(command) * MONO_LETTER_WIDTH + SHARED_CELL_PADDING;
-
+/** Divides a cell between a replaced entry and the new one. If space is short, the old one does without its frame. */
+function shareCell(cell: EntryCell, term: number, command: string): { old: GroupMark; current: EntryCell } | null {
+  const label = command || String(term);
   // The old entry is lower, because two of one size would read as two entries of the log.
-  const beside = (oldWidth: number, isCommandOnly: boolean): Sharing => ({
-    old: { ...removed, width: oldWidth, height: Math.min(height, REPLACED_CELL_HEIGHT), isCommandOnly },
-    current: { ...cell, width: width - oldWidth - SHARED_CELL_GAP },
-  });
+  const height = Math.min(cell.height - 4, REPLACED_CELL_HEIGHT);
 
-  const sharings = [...(command === '' ? [] : [beside(commandWidth, true)]), beside(termWidth, false)];
-  return sharings.filter(({ current }) => current.width >= termWidth);
+  for (const hasFrame of [true, false]) {
+    const width = measureLetters(label) + (hasFrame ? LABEL_PADDING : 0);
+    const current = narrowCell(cell, cell.width - width - SHARED_CELL_GAP);
+    if (current === null) continue;
+
+    const marks = hasFrame
+      ? drawStruckEntry({ width, height, term, command, isCommandOnly: command !== '' })
+      : strikeOut(captionAt(width / 2, height / 2, label, { anchor: 'middle', isCode: true }));
+    return { old: groupAt({ x: 0, y: (cell.height - height) / 2 }, marks), current };
+  }
+  return null;
+}
+
+/** Draws an entry that another has replaced, in its term's colour and with a line through its last text. */
+export function drawStruckEntry(cell: Omit<EntryCell, 'look'>): FigureMark[] {
+  const entry = { ...cell, look: 'neutral', isDimmed: true, fontSize: FontSize.caption } as const;
+  return [...drawEntryCell(entry), ...layOutEntry(entry).labels.slice(-1).map(drawStrike)];
+}
+
+function strikeOut(label: TextMark): FigureMark[] {
+  return [label, drawStrike(label)];
+}
+
+function drawStrike(label: TextMark): FigureMark {
+  const { x, y, width, height } = getLabelBox(label);
+  return horizontalLine(x, x + width, y + height / 2, { stroke: 'text' });
+}
+
+function measureLetters(label: string): number {
+  return countDisplayColumns(label) * MONO_LETTER_WIDTH;
+}
+
+/** Returns the cell at a smaller width, if need be without its term's number. Null if its command does not fit. */
+function narrowCell(cell: EntryCell, width: number): EntryCell | null {
+  const { term, command, isStacked = false } = cell;
+  if (width < measureLetters(command || String(term)) + LABEL_PADDING) return null;
+
+  const hasTerm = isStacked || command === '' || width >= measureLetters(term + command) + ONE_LINE_CELL_PADDING;
+  return { ...cell, width, letters: countDisplayColumns(command), isCommandOnly: !hasTerm };
 }

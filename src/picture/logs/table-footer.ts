@@ -22,13 +22,13 @@ export function hasTwoTallies({ tallies }: TableLayers): boolean {
 
 /**
  * Draws the counts and one explanation below the logs. In order of priority, that is the history's caption, the
- * comparison's caption, or the meaning of a lock. In a scene or at rest, a replaced entry comes before the last two.
+ * comparison's caption, or the meaning of a lock.
  */
 export function drawFooter(
   table: TableContext,
   drawnRows: LogsDrawing['rows'],
   { caption, drawFoot }: TableNote,
-): Record<'counts' | 'notes' | 'explanation', FigureMark[]> & { readonly showsReplacedEntry?: boolean } {
+): Record<'counts' | 'notes' | 'explanation', FigureMark[]> {
   const { grid, counts, texts, tallyDrawing, drawRangeNote } = table;
   const footer = layOutFooter(grid, {
     tallies: tallyDrawing && (tallyDrawing.sentencePlacement ?? 'beside'),
@@ -43,11 +43,7 @@ export function drawFooter(
     return { counts: [], notes: [...footnote, ...notes], explanation: [] };
   }
 
-  const unusedLines = notes.length > 0 ? [] : footer.freeLines;
-  // The first line below the logs is left to the comparison's relation.
-  const replacementY = unusedLines.find((y) => y >= grid.bottom + COUNT_LINE_HEIGHT);
-  const replacement = replacementY === undefined ? null : drawReplacement(table, drawnRows, replacementY);
-  const freeLines = unusedLines.filter((y) => replacement === null || y !== replacementY);
+  const freeLines = notes.length > 0 ? [] : footer.freeLines;
   const comparison = drawComparison(table, drawnRows, { ...footer, freeLines });
   const countOptions = {
     focusIndex: pickPriorityIndex(table),
@@ -58,8 +54,7 @@ export function drawFooter(
   };
   return {
     counts: firstLine === 'counts' ? drawStoredCounts(grid, counts, countOptions, texts) : [],
-    notes: replacement === null ? notes : [replacement],
-    showsReplacedEntry: replacement !== null,
+    notes,
     explanation: comparison === null ? explainLock(table, drawnRows, freeLines) : [comparison.mark],
   };
 }
@@ -82,13 +77,6 @@ function explainLock(
 
   const marks = [drawLock(LOCK_TEXT_X / 2, y, 'text-2'), captionAt(LOCK_TEXT_X, y, text)];
   return [groupAt(ORIGIN, marks, { className: 'table-key', meaning: 'decoration' })];
-}
-
-function drawReplacement(table: TableContext, drawnRows: LogsDrawing['rows'], y: number): FigureMark | null {
-  if (table.fullestWorld === undefined && table.isAtRest !== true) return null;
-
-  const cells = drawnRows.flatMap((row) => row.cells);
-  return table.history?.drawReplacement(cells, table.grid, y) ?? null;
 }
 
 /** Draws a caption in the first free line, if there is one. */

@@ -10,10 +10,10 @@ import { inGeneral, type Meaning } from '../marks/meaning.ts';
 import { NOTE_TEXT } from '../marks/tags.ts';
 import { drawCellSign, MIN_SIGNED_CELL_WIDTH, placeCellSigns } from './cell-sign.ts';
 import { drawEntryCell } from './entry-cell.ts';
-import type { LogCell, RowWithCells } from './log-cell.ts';
+import { drawStruckEntry, type RowWithCells } from './log-cell.ts';
 import type { LogRowData } from './log-facts.ts';
 import { getColumnEndX, getLogCellBox, type LogGrid, MONO_LETTER_WIDTH } from './log-grid.ts';
-import { CAPTION_INSET, describeMarks, isIndexShown, outlineCells, type TableNote } from './table-note.ts';
+import { describeMarks, isIndexShown, outlineCells, type TableNote } from './table-note.ts';
 
 /** Draws the trail in the server table: a leader's search for the match, and why a follower got a snapshot. */
 
@@ -23,8 +23,7 @@ const TAG_PADDING = 6;
 /** A snapshot's card gives up this much of its height to a strip of small cells. */
 const STRIP_HEIGHT = 15;
 
-const MAX_REPLACED_ENTRIES = 3;
-const REPLACED_CELL = { height: 17, padding: 24 };
+const REPLACED_CELL = { height: 22, padding: 20, gap: 7 };
 
 /** The signs stand at the follower's cells. */
 export function drawSearch(
@@ -65,39 +64,49 @@ function drawStepBack(from: Point | undefined, to: Point): FigureMark[] {
   return [{ kind: 'line', points, hasArrow: true, stroke: 'text', thickness: 1.5 }];
 }
 
-/** Within its cell, a replaced entry is a sliver. Below the logs, it is as legible as the others. */
-export function drawReplacement(
-  cells: readonly LogCell[],
+/**
+ * Draws the entries that a row has replaced in its free space: behind the longest log, or else behind the last column.
+ * Null if there is no room, which leaves them in their cells.
+ */
+export function drawReplacedEntries(
+  row: RowWithCells,
+  rows: readonly RowWithCells[],
   grid: LogGrid,
-  y: number,
-  { name, texts }: TextContext,
+  { texts }: TextContext,
 ): FigureMark | null {
-  const replacing = cells.filter(({ replacedTerm }) => replacedTerm !== undefined);
-  const servers = [...new Set(replacing.map(({ server }) => server))];
-  const entries = [...new Map(replacing.map((cell) => [`${cell.index} ${cell.replacedTerm}`, cell])).values()];
-  if (entries.length === 0 || entries.length > MAX_REPLACED_ENTRIES) return null;
+  const replacing = row.cells.filter(({ replacedTerm }) => replacedTerm !== undefined);
+  const [first] = replacing;
+  if (first === undefined) return null;
 
-  const { height, padding } = REPLACED_CELL;
+  const height = Math.min(first.height, REPLACED_CELL.height);
   const marks: FigureMark[] = [];
-  let x = 0;
-  for (const { server, index, replacedTerm: term = 0, replacedCommand: command = '' } of entries) {
-    const width = (String(term).length + countDisplayColumns(command)) * MONO_LETTER_WIDTH + padding;
+  let x = REPLACED_CELL.gap;
+  for (const { server, index, replacedTerm: term = 0, replacedCommand: command = '' } of replacing) {
+    const width = (String(term).length + countDisplayColumns(command)) * MONO_LETTER_WIDTH + REPLACED_CELL.padding;
     const meaning: Meaning = { kind: 'removedEntry', server, index, term, detail: command };
-    marks.push(groupAt({ x, y: 0 }, drawEntryCell({ term, command, width, height, look: 'neutral' }), { meaning }));
+    marks.push(groupAt({ x, y: -height / 2 }, drawStruckEntry({ term, command, width, height }), { meaning }));
     x += width + TAG_PADDING;
   }
 
-  const separator = texts.common.signs.name;
-  // The servers are named only if each of them has lost all these entries.
-  const isShared = replacing.length === entries.length * servers.length;
-  const { replaced, replacedOn } = texts.trail;
-  const note = isShared ? replacedOn(entries.length, servers.map(name).join(separator)) : replaced;
-  if (CAPTION_INSET + x + estimateTextWidth(note, FontSize.caption) > grid.width) return null;
+  const lastIndex = Math.max(
+    ...rows.flatMap(({ cells }) => cells.filter(({ term }) => term > 0).map(({ index }) => index)),
+  );
+  const lastColumn = grid.sideColumns.at(-1);
+  const spaces = [
+    { start: getColumnEndX(grid, lastIndex), end: getColumnEndX(grid, grid.last) },
+    { start: Math.max(grid.right, lastColumn === undefined ? 0 : lastColumn.x + lastColumn.width), end: grid.width },
+  ];
+  const space = spaces.find(({ start, end }) => start + x - TAG_PADDING <= end);
+  if (space === undefined) return null;
 
-  const commands = entries.map(({ replacedCommand }) => replacedCommand).join(separator);
-  return groupAt({ x: CAPTION_INSET, y: y - height / 2 }, [...marks, captionAt(x, height / 2, note, NOTE_TEXT)], {
+  const word = texts.trail.replaced;
+  if (space.start + x + estimateTextWidth(word, FontSize.caption) <= space.end)
+    marks.push(captionAt(x, 0, word, NOTE_TEXT));
+
+  const commands = replacing.map(({ replacedCommand }) => replacedCommand).join(texts.common.signs.name);
+  return groupAt({ x: space.start, y: first.y + first.height / 2 }, marks, {
     className: 'replaced-entry',
-    attributes: { role: 'img', 'aria-label': `${commands} ${note}` },
+    attributes: { role: 'img', 'aria-label': `${commands} ${word}` },
   });
 }
 

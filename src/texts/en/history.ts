@@ -4,9 +4,8 @@ export const trail = {
   matched: (rejections: string, index: number) => `${rejections}, and accepted at ${index}`,
   catchUp: (follower: string, index: number, leader: string) =>
     `${follower} needed entry ${index}, which is in ${leader}’s snapshot`,
-  /** These two follow the cells of the entries. */
-  replaced: 'were replaced',
-  replacedOn: (count: number, servers: string) => `${count === 1 ? 'was' : 'were'} replaced on ${servers}`,
+  /** Follows the cells of the entries. */
+  replaced: 'replaced',
   needed: 'needed',
   deleted: 'deleted',
   snapshot: 'snapshot',

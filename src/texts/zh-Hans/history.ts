@@ -5,7 +5,6 @@ export const trail: Texts['trail'] = {
   matched: (rejections, index) => `${rejections}，在 ${index} 处接受`,
   catchUp: (follower, index, leader) => `${follower} 需要的条目 ${index} 已在 ${leader} 的快照中`,
   replaced: '已被替换',
-  replacedOn: (_count, servers) => `已在 ${servers} 上被替换`,
   needed: '需要',
   deleted: '已删除',
   snapshot: '快照',

@@ -74,11 +74,11 @@ it('keeps the last fact through the heartbeats after it, and names an event only
   expect(read('main')).toMatch(startingWith(patternOf(en.story.logs.replaces, { removed: 'x=8' })));
 });
 
-it('names a replaced entry below the table while the page rests at its row', () => {
+it('shows a replaced entry while the page rests at its row', () => {
   openDefaultRun(TWO_LEADERS, 900);
   render(<LogsView />);
   expect([...document.querySelectorAll('.replaced-entry')].map(({ textContent }) => textContent)).toEqual([
-    '1x=8was replaced on S1',
+    expect.stringContaining('x=8'),
   ]);
   act(() => app().play());
   expect(document.querySelector('.replaced-entry')).toBeNull();

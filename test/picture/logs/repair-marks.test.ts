@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { FigureInput } from '#picture/figure-input.ts';
+import { boxesOverlap } from '#picture/layout/point.ts';
 import { getRowMiddleY } from '#picture/logs/log-grid.ts';
 import { flattenLogsDrawing } from '#picture/logs/logs.ts';
 import type { FigureMark } from '#picture/marks/mark.ts';
-import { en } from '#texts/en/index.ts';
-import { afterScript, atStop, flatten, readTexts } from '../figure-inputs.ts';
+import { afterScript, atStop, flatten, listTextBoxes } from '../figure-inputs.ts';
 import { drawTable } from './draw-table.ts';
 
 const LAPTOP = { width: 680, height: 380 };
@@ -16,12 +16,31 @@ function drawInScene(input: FigureInput) {
   return { grid: drawing.grid, select };
 }
 
-it('shows the entries that a scene has replaced below the logs, and not as slivers in their cells', async () => {
-  const one = drawInScene(await atStop('two-leaders', 9)).select('replaced-entry');
-  expect(readTexts(one)).toEqual(['1', 'x=8', en.trail.replacedOn(1, 'S1, S2')]);
+it.each([LAPTOP, { width: 328, height: 190 }])(
+  'shows a replaced entry on its server’s row and clear of its successor, in $width px',
+  async (size) => {
+    for (const [scene, stop, commands] of [
+      ['two-leaders', 9, ['x=8']],
+      ['last-trap', 8, ['x=2', 'x=4']],
+    ] as const) {
+      const input = await atStop(scene, stop);
+      const { drawing } = drawTable(input, { fullestWorld: input.timeline.worldAt(input.step) }, size);
+      const middle = getRowMiddleY(drawing.grid, 0);
+      const onRow = listTextBoxes(flattenLogsDrawing(drawing)).filter(
+        ({ y, height }) => Math.abs(y + height / 2 - middle) < drawing.grid.rowHeight / 2,
+      );
 
-  const two = drawInScene(await atStop('last-trap', 8)).select('replaced-entry');
-  expect(readTexts(two)).toEqual(['2', 'x=2', '4', 'x=4', en.trail.replaced]);
+      expect(onRow.map(({ text }) => text)).toEqual(expect.arrayContaining([...commands]));
+      expect(onRow.filter((box) => onRow.some((other) => other !== box && boxesOverlap(box, other)))).toEqual([]);
+    }
+  },
+);
+
+it('keeps every cell in its place while it shows a replaced entry', async () => {
+  const input = await atStop('two-leaders', 9);
+  expect(drawTable(input, {}, LAPTOP).drawing.grid).toEqual(
+    drawTable(input, { history: undefined }, LAPTOP).drawing.grid,
+  );
 });
 
 it('explains a repair by its comparison or by its signs, and not by both', async () => {

@@ -391,7 +391,7 @@ it('exports the entries that have just been overwritten, struck out', async () =
 
 it.each([
   [84, ['x=2', '3', 'x=3']],
-  [70, ['2', '3', 'x=3']],
+  [58, ['x=2', 'x=3']],
   [52, ['3', 'x=3']],
   [18, ['3']],
 ])('shows as much of an overwritten entry as the new one leaves of a cell of %i px', (width, texts) => {
