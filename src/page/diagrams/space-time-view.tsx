@@ -27,19 +27,20 @@ import {
   type SpaceTimeDrawing,
   splitLabelsAtCursor,
 } from '#picture/space-time/diagram.ts';
-import { findLatestElection, fitWindowToElection } from '#picture/space-time/election-window.ts';
 import { withoutIdleMessages } from '#picture/space-time/idle-messages.ts';
 import {
   createSpaceTimeGeometry,
   findNearestMessageLine,
   getLaneY,
   type SpaceTimeGeometry,
+  scrollWindowToTime,
   type TimeWindow,
   timeToX,
   xToTime,
 } from '#picture/space-time/layout.ts';
 import { countWantedTracks } from '#picture/space-time/request-lanes.ts';
 import { drawInitialStamp } from '#picture/space-time/stamps.ts';
+import { findLatestElection, fitWindowToElection, fitWindowToExchange } from '#picture/space-time/subject-window.ts';
 import { findBarsEndUs } from '#picture/space-time/time-bars.ts';
 import { SvgCanvas, SvgMarks } from '#picture/svg/drawing.tsx';
 import { useSvgPatterns } from '#picture/svg/patterns.ts';
@@ -53,7 +54,13 @@ import { findLastScriptedStep } from '#timeline/source-map.ts';
 import { Button } from '../controls/button.tsx';
 import { getCausalCones, useSelectedCausalCones } from '../hooks/cones.ts';
 import { type TimelineStep, useDeferredIfRunIsLong, useDisplayedStep } from '../hooks/displayed-step.ts';
-import { DEFAULT_SPAN_US, findAdjacentStepOfHost, getVisibleStepRange, useTimeWindow } from '../hooks/time-window.ts';
+import {
+  DEFAULT_SPAN_US,
+  findAdjacentStepOfHost,
+  getVisibleStepRange,
+  type TimeWindowControl,
+  useTimeWindow,
+} from '../hooks/time-window.ts';
 import { useElementSize } from '../hooks/use-size.ts';
 import {
   ariaRoleProps,
@@ -83,7 +90,7 @@ import { CausalConeArea, ClaimRows, DiagramHighlights, RequestLanes, TimeCursor,
  * The diagram draws a window of the run, which can reach beyond the cursor. Three things decide what it shows:
  *
  * - The window follows the cursor, and the user pans and zooms it (`useTimeWindow`). At a pause it also moves to its
- *   subject: the bars of a scene, or else a recent election.
+ *   subject: the bars of a scene, a recent election, or the debugger's message.
  * - The future is what lies right of the cursor. It is normally drawn, and dimmed by an overlay, the mask. Where it
  *   would give something away (`hidesFuture`), a paused drawing ends at the cursor. During playback the mask turns
  *   opaque instead, because it can move in every frame without a redraw.
@@ -160,12 +167,17 @@ function useWindowAroundBars(show: (window: TimeWindow) => void): void {
   }, [timeline, cursor, spanMs, show]);
 }
 
-/** Zooms in on a recent election when a paused diagram comes upon it. A scene or a script chooses its own span. */
-function useWindowAroundElection(suggest: (window: TimeWindow | null) => void): void {
+/** A scene or a script chooses its own span. */
+function mayZoomToSubject({ scenario, playing }: AppState): boolean {
+  return !playing && scenario.view?.spanMs === undefined && scenario.script === undefined;
+}
+
+/** Zooms in on a recent election when a paused diagram comes upon it, and back out when it leaves it behind. */
+function useWindowAroundElection(suggest: TimeWindowControl['suggest']): void {
   const timeline = useAppState(currentTimeline);
   const electionStep = useAppState((state) => {
-    const { scenario, playing, cursor } = state;
-    if (playing || scenario.view?.spanMs !== undefined || scenario.script !== undefined) return undefined;
+    if (!mayZoomToSubject(state)) return undefined;
+    const { cursor } = state;
     const election = findLatestElection(currentTimeline(state).laneChanges, cursor.step);
     return election !== null && fitWindowToElection(election, cursor.atUs, DEFAULT_SPAN_US) ? election.step : null;
   });
@@ -174,8 +186,24 @@ function useWindowAroundElection(suggest: (window: TimeWindow | null) => void): 
     if (electionStep === undefined) return;
     const { step, atUs } = appStore.getState().cursor;
     const election = findLatestElection(timeline.laneChanges, step);
-    suggest(election && fitWindowToElection(election, atUs, DEFAULT_SPAN_US));
+    const zoomOut = ({ fromUs, spanUs }: TimeWindow): TimeWindow | null =>
+      spanUs < DEFAULT_SPAN_US ? scrollWindowToTime({ fromUs, spanUs: DEFAULT_SPAN_US }, atUs, false) : null;
+    suggest((current) => (election && fitWindowToElection(election, atUs, DEFAULT_SPAN_US)) ?? zoomOut(current));
   }, [timeline, electionStep, suggest]);
+}
+
+/** Zooms in on the message that the debugger's event delivers. `width` is that of the time axis. */
+function useWindowAroundExchange(suggest: TimeWindowControl['suggest'], width: number): void {
+  const timeline = useAppState(currentTimeline);
+  const step = useAppState((state) => {
+    const { cursor } = state;
+    const isAtEvent = cursor.atUs === currentTimeline(state).index.atUs(cursor.step);
+    return isAtEvent && mayZoomToSubject(state) && getLayout(state).isDebugging ? cursor.step : 0;
+  });
+
+  useEffect(() => {
+    if (step > 0 && width > 0) suggest((current) => fitWindowToExchange(timeline.index, step, current, width));
+  }, [timeline, step, width, suggest]);
 }
 
 /**
@@ -213,9 +241,10 @@ function useDiagram(size: Size, showsIdle: boolean) {
   const claims = useAppState((state) => state.claims).length;
 
   const scale = chooseTimeScale(paced.timeline, name);
-  const { window: wanted, show, zoomBy, suggest } = useTimeWindow(svg, { left, right }, scale);
+  const { window: wanted, show, zoomBy, choose, suggest } = useTimeWindow(svg, { left, right }, scale);
   useWindowAroundBars(show);
   useWindowAroundElection(suggest);
+  useWindowAroundExchange(suggest, size.width - left);
   const [lastStep, atUs] = nowUs === null ? [paced.timeline.steps, paced.timeline.endUs] : [paced.step, nowUs];
   const shown = useDeferredIfRunIsLong({ ...paced, lastStep, atUs, window: wanted });
   const { timeline, step, window } = shown;
@@ -249,7 +278,7 @@ function useDiagram(size: Size, showsIdle: boolean) {
   }, [timeline, shown.lastStep, shown.atUs, name, stamps, texts, geometry, hidesIdle, keptStep, isDebugging, focus]);
 
   const endUs = scale.toAxis(atUs);
-  const showAll = (): void => show({ fromUs: -endUs * 0.02, spanUs: Math.max(1000, endUs * 1.06) });
+  const showAll = (): void => choose({ fromUs: -endUs * 0.02, spanUs: Math.max(1000, endUs * 1.06) });
   return { ...drawn, timeline, step, geometry, svg, stamps, zoom: { zoomBy, showAll } };
 }
 

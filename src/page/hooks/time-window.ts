@@ -27,12 +27,14 @@ export const DEFAULT_SPAN_US = 500_000;
 /** During playback, a window lasts at least this many wall-clock seconds, so that the diagram does not flicker. */
 const MIN_WINDOW_SECONDS = 5;
 
-interface TimeWindowControl {
+export interface TimeWindowControl {
   readonly window: TimeWindow;
   readonly show: (window: TimeWindow) => void;
   readonly zoomBy: (factor: number) => void;
-  /** Like `show`, unless the user has panned or zoomed. Null goes back to the default span. */
-  readonly suggest: (window: TimeWindow | null) => void;
+  /** Like `show`, for a window that the user has asked for. */
+  readonly choose: (window: TimeWindow) => void;
+  /** Like `show`, unless the user has chosen a window. `propose` gets the current one, and returns null to keep it. */
+  readonly suggest: (propose: (current: TimeWindow) => TimeWindow | null) => void;
 }
 
 /** The longest initial time window for a script, which holds about a dozen lines. */
@@ -101,17 +103,18 @@ export function useTimeWindow(
   }, [show, scale]);
 
   const zoomBy = useCallback((factor: number) => zooming.current?.by(factor), []);
-  const suggest = useCallback(
-    (next: TimeWindow | null) => {
-      if (isUserChosen.current) return;
-      const { fromUs, spanUs } = latest.current;
+  const suggest = useCallback<TimeWindowControl['suggest']>(
+    (propose) => {
+      const next = isUserChosen.current ? null : propose(latest.current);
       if (next !== null) show(next);
-      else if (spanUs < DEFAULT_SPAN_US)
-        show(scrollWindowToTime({ fromUs, spanUs: DEFAULT_SPAN_US }, appStore.getState().cursor.atUs, false));
     },
     [show],
   );
-  return { window, show, zoomBy, suggest };
+  const choose = (next: TimeWindow): void => {
+    isUserChosen.current = true;
+    show(next);
+  };
+  return { window, show, zoomBy, choose, suggest };
 }
 
 /** Above this many events per pixel, density bars are drawn instead of individual messages. */

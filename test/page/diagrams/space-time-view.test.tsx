@@ -2,10 +2,21 @@ import { act, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import SpaceTimeView from '#page/diagrams/space-time-view.tsx';
+import { toggleDebugger } from '#page/layout/panes.ts';
 import { appStore } from '#page/store/store.ts';
 import { en } from '#texts/en/index.ts';
+import { readLink } from '../../story/link-runs.ts';
 import { ANY, anyOf, startingWith } from '../../text-patterns.ts';
-import { app, openDefaultRun, openSceneAt, seekStep, seekToMs, timeline } from '../page.tsx';
+import {
+  app,
+  factTypesAtCursor,
+  openDefaultRun,
+  openRun,
+  openSceneAt,
+  seekStep,
+  seekToMs,
+  timeline,
+} from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(1050, 400);
@@ -113,4 +124,38 @@ it('keeps a slow write and the timeout during it in view, despite the burst of m
   const { container } = render(<SpaceTimeView />);
   expect(container).toHaveTextContent(en.bars.lasts(en.bars.kinds.write, '2500'));
   expect(container).toHaveTextContent(en.bars.kinds.timeout);
+});
+
+describe('the debugger’s diagram', () => {
+  const OVERWRITE = 'do=set-x-1@400ms,cut-off-leader@600ms,set-x-2@620ms,set-x-3@1200ms,heal@1400ms';
+
+  function readSpanMs(): number {
+    const diagram = screen.getByRole('group', { name: startingWith(en.spacetime.range(ANY, ANY)) });
+    const [from = '', to = ''] = diagram.getAttribute('aria-label')?.match(/\d[\d.]*/g) ?? [];
+    return Number(to) - Number(from);
+  }
+
+  beforeEach(() => {
+    openRun(readLink(OVERWRITE));
+    seekToMs(1600);
+    act(toggleDebugger);
+    render(<SpaceTimeView />);
+  });
+
+  it('zooms in on the exchange of its event, and then stands still', () => {
+    expect(readSpanMs()).toBeGreaterThan(450);
+    seekStep(314);
+    const spanMs = readSpanMs();
+    expect(factTypesAtCursor()).toContain('LogTruncated');
+    expect(spanMs).toBeLessThan(200);
+
+    seekStep(315);
+    expect(readSpanMs()).toBe(spanMs);
+  });
+
+  it('keeps the whole run in view once the user has asked for it', async () => {
+    await userEvent.click(screen.getByRole('button', { name: en.spacetime.wholeRun }));
+    seekStep(314);
+    expect(readSpanMs()).toBeGreaterThan(1500);
+  });
 });

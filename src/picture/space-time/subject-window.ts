@@ -1,7 +1,8 @@
 import type { LaneChange } from '#timeline/changes.ts';
+import { type StepIndex, StepMark } from '#timeline/step-index.ts';
 import type { TimeWindow } from './layout.ts';
 
-/** An election lasts a round trip, and would be a knot of lines in a window that spans several timeouts. */
+/** An election or an exchange lasts a round trip, and would be a knot of lines in a window that spans several timeouts. */
 
 export interface Election {
   /** The step at which the first server started an election for the term. */
@@ -35,4 +36,33 @@ export function fitWindowToElection({ fromUs, wonAtUs }: Election, atUs: number,
   const withMomentUs = (atUs - fromUs) / (1 - MARGINS.before - MARGINS.after);
   const spanUs = Math.round(Math.max(SPANS_PER_ELECTION * electionUs, withMomentUs));
   return spanUs < maxSpanUs ? { fromUs: Math.round(fromUs - MARGINS.before * spanUs), spanUs } : null;
+}
+
+/** A message's line is legible from the first of these widths on, and a new window gives it the second. In px. */
+const FLIGHT_WIDTHS = { min: 40, wanted: 80 };
+/** A window holds at least this many flights: the message, what led to it, and its reply. */
+const MIN_FLIGHTS = 5;
+const SHARE_BEFORE_ARRIVAL = 0.55;
+
+/**
+ * Returns a window of `width` px in which the message that a step delivers is legible. Null if it is so in the current
+ * one, or if the step is no such delivery. A heartbeat that changes nothing is not worth the overview.
+ */
+export function fitWindowToExchange(
+  index: StepIndex,
+  step: number,
+  current: TimeWindow,
+  width: number,
+): TimeWindow | null {
+  const sendStep = index.sendStep(step);
+  if (sendStep === null || (index.marks(step) & StepMark.heartbeat) !== 0) return null;
+
+  const arrivalUs = index.atUs(step);
+  const flightUs = arrivalUs - index.atUs(sendStep);
+  const isWide = flightUs * width >= FLIGHT_WIDTHS.min * current.spanUs;
+  const isInside = arrivalUs - flightUs >= current.fromUs && arrivalUs + flightUs <= current.fromUs + current.spanUs;
+  if (flightUs === 0 || (isWide && isInside)) return null;
+
+  const spanUs = Math.round(flightUs * Math.max(MIN_FLIGHTS, width / FLIGHT_WIDTHS.wanted));
+  return { fromUs: Math.round(arrivalUs - SHARE_BEFORE_ARRIVAL * spanUs), spanUs };
 }
