@@ -30,6 +30,31 @@ test('the keyboard sets a breakpoint, which survives a reload and stops with its
   expect(await findAxeViolations(page)).toEqual([]);
 });
 
+test('the listing opens at the deciding line, and not within the calls before it', async ({ page }) => {
+  await openScenePage(
+    page,
+    '#/run?do=set-x-1@400ms,cut-off-leader@600ms,set-x-2@620ms,set-x-3@1200ms,heal@1400ms&event=314',
+  );
+  await page.keyboard.press('s');
+  const path = page.locator('.code-path');
+
+  await expect(path.getByText('for new in entries')).toBeInViewport();
+  const [view, line] = await Promise.all([
+    page.locator('.code-view').boundingBox(),
+    path.getByText('log.deleteFrom').boundingBox(),
+  ]);
+  expect((line?.y ?? Infinity) - (view?.y ?? 0)).toBeLessThan(100);
+});
+
+test('the line that answered a read is in sight, although a broken rule lies before it', async ({ page }) => {
+  const actions = 'set-x-7@441ms,partition-S1-S2/S3-S4-S5@673ms,set-x-9-at-S3@982ms,get-x-at-S1@1185ms';
+  await openScenePage(page, `#/run?reads=readIndex&break=answerBeforeRound&noOpOnElection=on&do=${actions}&at=1300ms`);
+  await page.getByRole('button', { name: /sent “get x”/ }).click();
+  await page.getByRole('button', { name: en.requestCard.code }).click();
+
+  await expect(page.locator('[data-row$="/answer.respond"][data-key]')).toBeInViewport({ ratio: 0.9 });
+});
+
 test('the listing stands still during playback', async ({ page }) => {
   await openScenePage(page, RUN);
   await page.keyboard.press('s');

@@ -1,6 +1,7 @@
 import '../cards/history-list.css';
 import { useCallback, useState } from 'react';
 import type { Job } from '#base/job.ts';
+import type { Address } from '#engine/simulation/types.ts';
 import { findServingStep, listDecidingRows } from '#story/commands/deciding-rows.ts';
 import { type CommandHistory, type CommandRow, type CommandSubject, traceCommand } from '#story/commands/history.ts';
 import { findRequestOutcome } from '#story/commands/outcome.ts';
@@ -97,9 +98,9 @@ function shareDecidingRows({ decidingRows, outcome }: ExplainedHistory, context:
   openShare();
 }
 
-function showServingLine(step: number): void {
+function showServingLine(step: number, client: Address): void {
   leaveHistory();
-  jumpToStep(step);
+  jumpToStep(step, { receiver: client });
   openPane('code');
 }
 
@@ -131,7 +132,7 @@ export function CommandHistoryView({ history }: { readonly history: ExplainedHis
       ))}
       <div className="history-actions">
         {servingStep !== undefined && shell !== 'embed' && (
-          <Button variant="quiet" onClick={() => showServingLine(servingStep)}>
+          <Button variant="quiet" onClick={() => showServingLine(servingStep, history.command.client)}>
             {requestCard.code}
           </Button>
         )}

@@ -2,6 +2,7 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { runToCompletion } from '#base/job.ts';
+import { parseAddressOrThrow } from '#engine/cluster/names.ts';
 import { ClusterView } from '#page/cluster/cluster-view.tsx';
 import { InvariantStatus } from '#page/headline/safety-rules.tsx';
 import { isPaneInView } from '#page/layout/panes.ts';
@@ -114,6 +115,7 @@ it('leads from a stale read to the line that answered it, also by keyboard', asy
   await userEvent.click(await screen.findByRole('button', { name: requestCard.code }));
   expect(factTypesAtCursor()).toContain('ReadServed');
   expect(isPaneInView(app(), 'code')).toBe(true);
+  expect(app().lastJump?.subject).toEqual({ receiver: parseAddressOrThrow('C1') });
 });
 
 it('lists all requests, and closes that list to go to a step', async () => {

@@ -14,6 +14,9 @@ const KEY_ROW_SELECTORS = [
 /** Leaves room below a key row for the lines that it leads to. */
 const SPACE_BELOW_PX = 70;
 
+/** Once the path has to scroll, its key row stands within this share of the view. */
+const MAX_KEY_ROW_SHARE = 0.6;
+
 /** The handler's name stays at the top while its path scrolls. */
 const HANDLER_NAME_PX = 22;
 
@@ -25,7 +28,7 @@ function getOffset(view: HTMLElement, element: Element): number {
   return (element.getBoundingClientRect().top - top) / scale + view.scrollTop;
 }
 
-/** Scrolls to the start of the event's path, or further if its key row needs that. */
+/** Scrolls to the start of the event's path or, if its key row would be out of sight, to the lines around that row. */
 export function scrollToEvent(view: HTMLElement): void {
   const path = view.querySelector('.code-path');
   if (path === null) {
@@ -34,12 +37,17 @@ export function scrollToEvent(view: HTMLElement): void {
     return;
   }
 
-  const [keyRow] = KEY_ROW_SELECTORS.flatMap((selector) => path.querySelector(selector) ?? []);
+  const [keyRow] = KEY_ROW_SELECTORS.flatMap(
+    (selector) => path.querySelector(selector)?.closest<HTMLElement>('.code-line') ?? [],
+  );
+  // The view's scale is rounded, so only offsets near the scroll position are exact.
+  view.scrollTop = getOffset(view, path);
+  const pathTop = getOffset(view, path);
   const spaceBelow = Math.min(SPACE_BELOW_PX, view.clientHeight / 2);
-  const keyTop = keyRow === undefined ? 0 : getOffset(view, keyRow);
-  const neededTop = keyTop + (keyRow?.clientHeight ?? 0) + spaceBelow - view.clientHeight;
-  view.scrollTop = Math.max(getOffset(view, path), Math.min(neededTop, keyTop - HANDLER_NAME_PX));
-  if (getOffset(view, path) < view.scrollTop - 1) scrollPastCutLine(view, path, keyTop || Infinity);
+  const keyBottom = keyRow === undefined ? pathTop : getOffset(view, keyRow) + keyRow.clientHeight;
+  const fitsFromStart = keyRow === undefined || keyBottom + spaceBelow <= pathTop + view.clientHeight;
+  const nameHeight = path.querySelector('.code-path-name')?.clientHeight || HANDLER_NAME_PX;
+  view.scrollTop = fitsFromStart ? pathTop : getOffset(view, findOpeningRow(view, path, keyRow)) - nameHeight;
   pinHandlerName(view);
 
   if (document.activeElement === view) {
@@ -48,12 +56,18 @@ export function scrollToEvent(view: HTMLElement): void {
   }
 }
 
-/** Scrolls on until the handler's name hides whole lines, but no further than the key row. */
-function scrollPastCutLine(view: HTMLElement, path: Element, keyTop: number): void {
-  const nameHeight = path.querySelector('.code-path-name')?.clientHeight ?? HANDLER_NAME_PX;
-  const tops = [...path.querySelectorAll('.code-line:not([hidden])')].map((line) => getOffset(view, line));
-  const nextTop = tops.find((top) => top >= view.scrollTop + nameHeight - 1);
-  if (nextTop !== undefined) view.scrollTop = Math.min(nextTop, keyTop) - nameHeight;
+/** Returns the outermost condition, loop or call around the key row that leaves it in the view's upper part. */
+function findOpeningRow(view: HTMLElement, path: Element, keyRow: HTMLElement): HTMLElement {
+  const rows = [...path.querySelectorAll<HTMLElement>('.code-line[data-row]:not([hidden])')];
+  const getDepth = (row: HTMLElement): number => Number(row.style.getPropertyValue('--depth'));
+  const minTop = getOffset(view, keyRow) - MAX_KEY_ROW_SHARE * view.clientHeight + HANDLER_NAME_PX;
+
+  let opening = keyRow;
+  for (const row of rows.slice(0, rows.indexOf(keyRow)).toReversed()) {
+    if (getOffset(view, row) < minTop) break;
+    if (getDepth(row) < getDepth(opening)) opening = row;
+  }
+  return opening;
 }
 
 /** Shows the handler's name as soon as its first line begins to scroll away, however many rows that line has. */
