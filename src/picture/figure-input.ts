@@ -33,8 +33,11 @@ export interface FigureInput extends TextContext {
   readonly room?: number;
   readonly hidden: HiddenValues;
   readonly topic?: Topic | undefined;
-  /** What the cluster leaves out, for readers who have not met it yet: terms, timers, or the messages of an election. */
-  readonly omits?: readonly ('terms' | 'timers' | 'votes')[];
+  /**
+   * What the cluster leaves out, for readers who have not met it yet: terms, timers, the messages of an election, or the
+   * name of a partition's majority.
+   */
+  readonly omits?: readonly ('terms' | 'timers' | 'votes' | 'majority')[];
   /** The columns and the look of cells that the scene asks for. */
   readonly table?: Pick<FocusJson, 'columns' | 'cells'>;
   /** The scene's stops. The picture keeps what has happened since the previous one. */

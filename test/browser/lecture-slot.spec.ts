@@ -87,22 +87,3 @@ test('neither a new speed nor a notice covers the timeline', async ({ page }) =>
   await expect(notice).toBeVisible();
   expect([await overlap(notice, timeline), await overlap(notice, page.locator('.live'))]).toEqual([false, false]);
 });
-
-test('no server’s role lies on a partition', async ({ page }) => {
-  await openPage(page, '#/scene/two-leaders?stop=5&m=stage');
-  const covered = await page.evaluate(() => {
-    const words = [...document.querySelectorAll('.role-word')];
-    const lines = [...document.querySelectorAll<SVGGeometryElement>('.cluster-drawing .cut-line')];
-    const points = lines.flatMap((line) =>
-      Array.from({ length: 100 }, (_, index) =>
-        line.getPointAtLength((line.getTotalLength() * index) / 99).matrixTransform(line.getScreenCTM() ?? undefined),
-      ),
-    );
-    const isCrossed = (word: Element): boolean => {
-      const { left, right, top, bottom } = word.getBoundingClientRect();
-      return points.some(({ x, y }) => x > left && x < right && y > top && y < bottom);
-    };
-    return { lines: lines.length, words: words.filter(isCrossed).length };
-  });
-  expect(covered).toEqual({ lines: 1, words: 0 });
-});

@@ -121,7 +121,7 @@ async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext)
       );
       const hasRing = document.querySelector('.presentation-enlarged .server-node')?.getClientRects().length === 1;
       const count = (parts: string): number => document.querySelectorAll(`.presentation-enlarged ${parts}`).length;
-      const marks = count(':is(.cut-line, .cut-mark)');
+      const marks = count(':is(.shore, .cut-mark)');
       // Overlapping messages share one glyph.
       const shared = [...document.querySelectorAll<SVGElement>('.presentation-enlarged .message')];
       const drawn = shared.reduce(

@@ -94,13 +94,16 @@ test('a click on a cut offers to restore it, even among a crowd of messages', as
     page,
     await createMomentLink(defaultScenarioWith([{ at: 10, do: 'partition', groups }], { servers: 9, raft }), 156),
   );
-  const { x, y } = await page.locator('.cut-line').evaluate((line: SVGPathElement) => {
-    const point = line.getPointAtLength(10).matrixTransform(line.getScreenCTM() ?? undefined);
-    return { x: point.x, y: point.y };
-  });
+  const { x, y } = await page
+    .locator('.shore')
+    .first()
+    .evaluate((line: SVGPathElement) => {
+      const point = line.getPointAtLength(10).matrixTransform(line.getScreenCTM() ?? undefined);
+      return { x: point.x, y: point.y };
+    });
   await page.mouse.click(x, y);
   await page.getByRole('menuitem', { name: en.menus.healAll }).click();
-  await expect(page.locator('.cut-line')).toHaveCount(0);
+  await expect(page.locator('.shore')).toHaveCount(0);
 });
 
 test('the wheel zooms the cluster around the pointer, also in presentation mode', async ({ page }) => {

@@ -4,7 +4,7 @@ import { listRaftStates } from '#engine/cluster/hosts.ts';
 import { parseAddressOrThrow } from '#engine/cluster/names.ts';
 import type { World } from '#engine/cluster/types.ts';
 import { layOutCluster } from '#picture/cluster/cluster-layout.ts';
-import { buildPartitionLines } from '#picture/cluster/partition-shapes.ts';
+import { listIslands } from '#picture/cluster/islands.ts';
 import { minBy, type Point, type Size } from '#picture/layout/point.ts';
 import { requestColumns } from '#picture/logs/logs.ts';
 import { hasTwoTallies } from '#picture/logs/table-footer.ts';
@@ -128,12 +128,12 @@ describe('a partition', () => {
     // Every message between two servers takes their lane, so this covers all that the run can send.
     const crossings = RING_SIZES.flatMap((size) => {
       const layout = layOutCluster(addresses, links, size, true);
-      const lines = buildPartitionLines(layout);
-      expect(lines).toHaveLength(groups.length - 1);
+      const islands = listIslands(layout);
+      expect(islands).toHaveLength(groups.length);
       return layout.groups
         .flatMap((group) => group.flatMap((from) => group.filter((to) => to !== from).map((to) => ({ from, to }))))
         .filter(({ from, to }) =>
-          lines.some(({ points }) => doLinesCross(getMessageLane(layout, from, to).points, points)),
+          islands.some(({ shore }) => doLinesCross(getMessageLane(layout, from, to).points, shore)),
         )
         .map(({ from, to }) => `${groups.join(' | ')} at ${size.width}x${size.height}: S${from} to S${to}`);
     });

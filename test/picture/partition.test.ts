@@ -3,13 +3,12 @@ import { parseAddressOrThrow } from '#engine/cluster/names.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { describeObstacle } from '#picture/legend/describe-obstacle.ts';
 import type { Meaning } from '#picture/marks/meaning.ts';
-import { createRingLayer } from '#picture/moment-layers.ts';
 import type { Scenario } from '#scenario/types.ts';
 import { deriveMomentView } from '#story/moment/moment-view.ts';
 import { en } from '#texts/en/index.ts';
 import { fillTemplate } from '#texts/template.ts';
-import { readTexts } from './figure-inputs.ts';
-import { createFigureInputAt } from './moments.ts';
+import { flatten, readTexts } from './figure-inputs.ts';
+import { createFigureInputAt, HIDDEN_BY_QUESTION } from './moments.ts';
 
 /** S5 leads, and is cut off with S1. Each side gets a command. */
 const SCENARIO: Scenario = {
@@ -32,15 +31,17 @@ const SCENARIO: Scenario = {
   ],
 };
 
-it('counts the servers on each side', () => {
+it('names the majority’s island, unless a question is open', () => {
   const input = createFigureInputAt(SCENARIO, 505);
-  const layer = createRingLayer(deriveMomentView({ ...input, stops: [] }));
-  const words = readTexts(buildClusterFigure(input, undefined, { layer }).marks)
-    .join(' ')
-    .replace(/ +/g, ' ');
+  const readNames = (hidden = input.hidden): string[] =>
+    readTexts(
+      flatten(buildClusterFigure({ ...input, hidden }).marks).filter(({ className }) =>
+        className?.includes('island-name'),
+      ),
+    );
 
-  expect(words).toContain(en.trail.side(en.table.counts.all(2, 5), false));
-  expect(words).toContain(en.trail.side(en.table.counts.all(3, 5), true));
+  expect(readNames()).toEqual([en.marks.majority + en.common.signs.part + en.table.counts.all(3, 5)]);
+  expect(readNames(HIDDEN_BY_QUESTION)).toEqual([]);
 });
 
 it('says what the cut-off leader, its entry and its client are missing', () => {

@@ -93,23 +93,18 @@ export default function ClusterAnnotations({
   );
 }
 
-/** A cut between groups represents many links, so clicking it opens the cluster's menu. */
+/** A shore represents many links, so clicking it opens the cluster's menu. */
 const NetworkNode = memo(function NetworkNode({ network }: { readonly network: NetworkFigure }) {
   return (
     <g className="network">
-      <SvgMarks marks={network.partition} />
+      <SvgMarks marks={[...network.ground, ...network.shores]} />
       {[...network.connections]
         .sort((a, b) => a.marks.length - b.marks.length)
         .map((connection) => (
           <ConnectionNode key={`${connection.from} ${connection.to}`} {...connection} />
         ))}
       <SvgMarks
-        marks={network.cuts.map(({ points }) => ({
-          kind: 'line',
-          points,
-          className: 'cut-hit',
-          meaning: 'decoration',
-        }))}
+        marks={network.shores.map(({ d }) => ({ kind: 'path', d, className: 'cut-hit', meaning: 'decoration' }))}
       />
     </g>
   );

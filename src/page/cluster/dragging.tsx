@@ -1,8 +1,7 @@
 import { type RefObject, useEffect, useState } from 'react';
 import type { Address } from '#engine/simulation/types.ts';
 import { type ClusterLayout, getHostPosition } from '#picture/cluster/cluster-layout.ts';
-import { drawPartitionRegion } from '#picture/cluster/connections.ts';
-import { findGroupAtPoint } from '#picture/cluster/partition-shapes.ts';
+import { drawGroupPreview, findGroupAtPoint } from '#picture/cluster/group-preview.ts';
 import { OUTER_RADIUS } from '#picture/cluster/ring.ts';
 import { clampInsideBounds, type Point } from '#picture/layout/point.ts';
 import { estimateTextWidth } from '#picture/layout/text-metrics.ts';
@@ -131,7 +130,7 @@ function DragPreview({ drag, layout }: { readonly drag: ServerDrag; readonly lay
     ring,
   );
 
-  const marks = groups.map((group) => drawPartitionRegion(layout, group, group === own && changes ? 'lit' : 'wash-0'));
+  const marks = groups.map((group) => drawGroupPreview(layout, group, group === own && changes ? 'lit' : 'wash-0'));
   if (changes) marks.push(labelAt(position, label, 13, { ink: 'accent-text', hasHalo: true }));
   return <SvgMarks marks={marks} />;
 }

@@ -2,7 +2,8 @@ import type { ClusterAction, World } from '#engine/cluster/types.ts';
 import { isLinkCut } from '#engine/simulation/links.ts';
 import { type Address, isClient } from '#engine/simulation/types.ts';
 import type { ClusterLayout } from '#picture/cluster/cluster-layout.ts';
-import { CUT_LINE_STYLE, drawPartitionRegion } from '#picture/cluster/connections.ts';
+import { CUT_LINE_STYLE } from '#picture/cluster/connections.ts';
+import { drawGroupPreview } from '#picture/cluster/group-preview.ts';
 import { findGroupsAfterStroke } from '#picture/cluster/stroke-sides.ts';
 import type { Point } from '#picture/layout/point.ts';
 import { SvgMarks } from '#picture/svg/drawing.tsx';
@@ -61,7 +62,7 @@ export function StrokePreview({
   readonly stroke: readonly Point[];
 }) {
   const groups = findGroupsAfterStroke(layout, stroke);
-  const regions = groups?.map((group) => drawPartitionRegion(layout, group, 'lit')) ?? [];
+  const regions = groups?.map((group) => drawGroupPreview(layout, group, 'lit')) ?? [];
   const ink = groups === null ? CUT_LINE_STYLE.stroke : 'accent';
 
   return (

@@ -16,6 +16,7 @@ import { findSelectionForElement } from '../input/pointing.ts';
 import { lazyComponent } from '../loading/lazy-component.ts';
 import { showsRequestRows } from '../logs/table-layers.ts';
 import { getHiddenValues, type StopFocus } from '../scene/focus.ts';
+import { isQuestionAhead } from '../scene/quiz.ts';
 import { getSceneSurvey } from '../scene/survey.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
@@ -26,6 +27,8 @@ import { HostNode } from './host-node.tsx';
 import { useRegroupingMotion } from './ring-motion.ts';
 
 const ProtocolAnnotations = lazyComponent(() => import('./protocol-annotations.tsx'));
+
+const BEFORE_QUESTION = ['majority'] as const;
 
 export function useClusterLayout({ world, timeline }: RenderedStep, { width, height }: Size): ClusterLayout {
   const addresses = world.hosts.map((host) => host.address).join();
@@ -62,9 +65,11 @@ export function ClusterRing({ drawn, layout, parts, isDragging = false, focus = 
   const removedKey = listFormerMembers(drawn.world).join();
   const removed = useMemo(() => (removedKey === '' ? [] : removedKey.split(',').map(Number)), [removedKey]);
   const showsClientState = useAppState(showsRequestRows);
+  // A scene may be about to ask which side can go on.
+  const omits = useAppState(isQuestionAhead) ? BEFORE_QUESTION : undefined;
   const context = useMemo(
-    (): ClusterDrawContext => ({ layout, spec, name, texts, hidden, removed, showsClientState }),
-    [layout, spec, name, texts, hidden, removed, showsClientState],
+    (): ClusterDrawContext => ({ layout, spec, name, texts, hidden, removed, showsClientState, omits }),
+    [layout, spec, name, texts, hidden, removed, showsClientState, omits],
   );
 
   const ring = useRegroupingMotion(layout, isDragging);

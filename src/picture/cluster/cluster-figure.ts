@@ -68,7 +68,8 @@ export function buildClusterFigure(
   });
 
   const marks = [
-    ...network.partition,
+    ...network.ground,
+    ...network.shores,
     ...network.connections.flatMap((connection) => connection.marks),
     ...lines,
     ...annotations.gauges.map(drawGauge),

@@ -10,6 +10,7 @@ import {
   interpolatePoint,
   isBoxInside,
   minBy,
+  ORIGIN,
   type Point,
   type Size,
 } from '../layout/point.ts';
@@ -71,7 +72,7 @@ export function findHostByAddress(world: World, layout: ClusterLayout, address: 
 /** Returns the radius around a server or client that passing paths must avoid. */
 export function getHostClearance(address: Address, { scale, detail }: RingLayout): number {
   if (!isClient(address)) return OUTER_RADIUS * scale + 2;
-  return detail.hasCaptions ? 29 * Math.max(0.9, scale) + 2 : 22;
+  return detail.hasCaptions ? Math.max(28, clientBox(ORIGIN, { scale, detail }).width / 2 + 3) : 22;
 }
 
 /** A path's distance from the hosts at its ends, and its offset to the right. */
@@ -163,7 +164,7 @@ export interface OccupiedAreas {
   readonly paper: Box;
   readonly circles: Circle[];
   readonly boxes: Box[];
-  /** Closely spaced points along the cut lines. */
+  /** Closely spaced points along the shores between the sides of a partition. */
   readonly cuts: readonly Point[];
   /** Closely spaced points along the arrows of messages. Only labels avoid them. */
   readonly arrows: Point[];
@@ -276,8 +277,8 @@ function countGroupBoundaries(order: readonly number[], groups: readonly (readon
 }
 
 /**
- * Returns the servers in ring order. They keep their positions unless the groups are interleaved so that no line could
- * separate them, in which case each group is moved together.
+ * Returns the servers in ring order. They keep their positions unless the groups are interleaved so that their
+ * islands would cross, in which case each group is moved together.
  */
 export function orderServersOnRing(servers: readonly number[], groups: readonly (readonly number[])[]): number[] {
   const isInterleaved = groups.length > 1 && countGroupBoundaries(servers, groups) > groups.length;

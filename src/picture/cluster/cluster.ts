@@ -9,7 +9,7 @@ import { isSmallProtocol } from '#scenario/types.ts';
 import { isDriven } from '#timeline/scaffolding.ts';
 import { findConnectionSpeed } from '#timeline/slowed-servers.ts';
 import type { FigureInput } from '../figure-input.ts';
-import { type Box, distance, type Point } from '../layout/point.ts';
+import type { Box } from '../layout/point.ts';
 import {
   AnnotationLayout,
   addClientStatus,
@@ -25,10 +25,24 @@ import {
 import { type FigureMark, withMeaning } from '../marks/mark.ts';
 import { getGlyphBox, layOutMessages, type MessageEmphasis } from '../messages/message-layout.ts';
 import { getAreasOccupiedByHosts, getHostPosition, type OccupiedAreas } from './cluster-layout.ts';
-import { drawHostPointers, drawRing, listArrowPoints, type NetworkFigure } from './connections.ts';
+import {
+  drawHostPointers,
+  drawRing,
+  listArrowPoints,
+  listLostMessageAreas,
+  type NetworkFigure,
+} from './connections.ts';
 import type { DetailLevel } from './detail-level.ts';
-import { buildHostFigure, type ClusterDrawContext, getServerMeaning, getServerNameFontSize } from './hosts.ts';
+import {
+  buildHostFigure,
+  type ClusterDrawContext,
+  getServerMeaning,
+  getServerNameFontSize,
+  showsInRing,
+} from './hosts.ts';
+import { listInnerShorePoints } from './islands.ts';
 import { addMajorityLabels, drawMajorityOutlines, type LabelledMajority } from './majorities.ts';
+import { addMajorityIslandName } from './majority-island.ts';
 import { LARGE_CLUSTER_SIZE, SERVER_RADIUS } from './ring.ts';
 import { addTimeoutLabel } from './timeout-label.ts';
 import { addVoteAnnotations } from './votes.ts';
@@ -120,7 +134,7 @@ function layOutAnnotations(
   const { layer } = highlights;
   const taken = getOccupiedAreas(world, network, context);
   // Labels avoid message arrows only while paused. During playback, they would jump with every message.
-  const arrows = layer === undefined ? [] : listArrowPoints(world, layer, taken.cuts, context);
+  const arrows = layer === undefined ? [] : listArrowPoints(world, layer, context);
   const annotations = new AnnotationLayout(
     layout,
     { ...taken, arrows },
@@ -157,13 +171,13 @@ function layOutAnnotations(
   // Timers are not labelled in a script or a steering command, at the answer to a question, or at a stop that is about messages.
   const isAboutMessages = layer !== undefined && (layer.accented.length > 0 || layer.namesOnlySubject);
   const hasOtherSubject = layer !== undefined && (layer.isAnswer || (layer.isStop && isAboutMessages));
-  const labelsTimers = !isDriven(spec, world) && !hasOtherSubject && context.omits?.includes('timers') !== true;
+  const labelsTimers = !isDriven(spec, world) && !hasOtherSubject && showsInRing(context, 'timers');
   addHostWords(annotations, world, context, { labelsTimers, frozenSubject: layer?.frozenSubject });
   addSlowWords(annotations, world, context);
 
   const overlayLines = [...addOverlay(highlights.addMarks), ...(earlySubjectLines ?? addOverlay(layer?.addMarks))];
-  if (detail.hasCaptions) addPartitionLabels(annotations, network, context);
   addStatusAnnotations(annotations, world, context, highlights);
+  addMajorityIslandName(annotations, world, context);
 
   const lines = [
     ...drawMajorityOutlines(layout, majorities),
@@ -219,6 +233,7 @@ function addHostWords(
     frozenSubject,
   }: { readonly labelsTimers: boolean; readonly frozenSubject: Address | null | undefined },
 ): void {
+  const lostPaths = listLostMessageAreas(world, context.layout);
   for (const host of world.hosts) {
     if ((labelsTimers || host.paused) && host.address !== frozenSubject)
       addFrozenAnnotation(annotations, host, context);
@@ -226,7 +241,7 @@ function addHostWords(
     const variants = buildTextAnnotationVariants(buildHostFigure(host, context).beside, STRONG_TEXT);
     const isRemoved = context.removed?.includes(host.address) === true;
     const meaning = getServerMeaning(host.state.raft, host.up, context.hidden, isRemoved);
-    annotations.addRoleWord(host.address, variants, meaning);
+    annotations.addRoleWord(host.address, variants, meaning, lostPaths);
   }
 }
 
@@ -302,29 +317,8 @@ function listServersWithBadge(
   return members.filter((server) => server === leader || getLabel(server) !== getLabel(leader));
 }
 
-/** Labels each partition line at the end, or each circle at the side, that is farthest from all hosts. */
-function addPartitionLabels(
-  annotations: AnnotationLayout,
-  { cuts }: NetworkFigure,
-  { layout, texts }: ClusterDrawContext,
-): void {
-  const variants = buildTextAnnotationVariants(texts.marks.partition).slice(0, 1);
-  const getClearance = (point: Point): number =>
-    Math.min(...[...layout.places.values()].map((host) => distance(host, point)));
-  for (const { points, isCircle } of cuts) {
-    const ends = points.filter((_, index) => (isCircle ? index % 6 === 0 : index === 0 || index === points.length - 1));
-    ends
-      .sort((a, b) => getClearance(b) - getClearance(a))
-      .some((end) => annotations.add(end, 'cut-word', variants, { kind: 'partition' }));
-  }
-}
-
-function getOccupiedAreas(
-  world: World,
-  { boxes, cuts }: NetworkFigure,
-  { layout, spec }: ClusterDrawContext,
-): OccupiedAreas {
-  const taken = { ...getAreasOccupiedByHosts(layout), boxes: [...boxes], cuts: cuts.flatMap(({ points }) => points) };
+function getOccupiedAreas(world: World, { boxes }: NetworkFigure, { layout, spec }: ClusterDrawContext): OccupiedAreas {
+  const taken = { ...getAreasOccupiedByHosts(layout), boxes: [...boxes], cuts: listInnerShorePoints(layout) };
   if (!isSmallProtocol(spec)) return taken;
   // A process has no timer arc, so it takes less space.
   const circles = world.hosts.map((host) => ({

@@ -6,9 +6,9 @@ import { getMessageLane } from '../messages/message-lane.ts';
 import { drawArrowhead } from '../messages/message-marks.ts';
 import { formatTravelledPath } from '../messages/message-path.ts';
 import { getHostPosition, getPathBetweenHosts } from './cluster-layout.ts';
-import { CUT_LINE_STYLE, PARTITION_LINE_STYLE } from './connections.ts';
+import { CUT_LINE_STYLE, drawOutline } from './connections.ts';
 import type { ClusterDrawContext } from './hosts.ts';
-import { buildPartitionLines } from './partition-shapes.ts';
+import { listIslands } from './islands.ts';
 import { clientBox, OUTER_RADIUS } from './ring.ts';
 
 /** Puts the accent on something that the cluster shows anyway: a host, a cut, or a message in flight. */
@@ -24,9 +24,10 @@ export function drawHostHighlight(host: Address, { layout }: ClusterDrawContext)
   return { kind: 'rect', ...expandBox(clientBox(centre, layout.ring), CLIENT_MARGIN), radius: 10, ...style };
 }
 
+/** Outlines the islands that are cut off from the largest. */
 export function drawPartitionHighlight({ layout }: ClusterDrawContext): FigureMark[] {
-  const style = { ...PARTITION_LINE_STYLE, ...CUT_ACCENT };
-  return buildPartitionLines(layout).map(({ points }) => ({ kind: 'line', points, ...style }));
+  const islands = listIslands(layout).slice(0, -1);
+  return islands.map(({ shore }) => drawOutline(shore, { ...CUT_ACCENT, meaning: { kind: 'partition' } }));
 }
 
 /** A link between the sides of a partition has no line of its own. */

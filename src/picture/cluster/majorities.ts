@@ -1,10 +1,11 @@
 import type { Address } from '#engine/simulation/types.ts';
 import { interpolatePoint, ORIGIN, type Point } from '../layout/point.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from '../marks/annotations.ts';
-import { buildPolylinePath, type FigureMark, groupAt } from '../marks/mark.ts';
+import { type FigureMark, groupAt } from '../marks/mark.ts';
 import type { Meaning } from '../marks/meaning.ts';
 import type { ClusterLayout } from './cluster-layout.ts';
-import { buildOutlineAround } from './partition-shapes.ts';
+import { drawOutline } from './connections.ts';
+import { buildOutlineAround } from './islands.ts';
 import { OUTER_RADIUS } from './ring.ts';
 
 /** A set of servers with what they have in common, such as a vote or an entry. */
@@ -19,10 +20,10 @@ const FILL_OPACITY = 0.09;
 export function drawMajorityOutlines(layout: ClusterLayout, majorities: readonly LabelledMajority[]): FigureMark[] {
   return majorities.map(({ servers, label }, index) => {
     const radius = OUTER_RADIUS * layout.ring.scale + 1 + 4 * index;
-    const d = `${buildPolylinePath(buildOutlineAround(layout, servers, radius), false)}Z`;
+    const outline = buildOutlineAround(layout, servers, radius);
     const marks: FigureMark[] = [
-      groupAt(ORIGIN, [{ kind: 'path', d, fill: 'accent' }], { opacity: FILL_OPACITY }),
-      { kind: 'path', d, stroke: 'accent', thickness: 1.5, ...(index > 0 && { dash: [6, 4] }) },
+      groupAt(ORIGIN, [drawOutline(outline, { fill: 'accent' })], { opacity: FILL_OPACITY }),
+      drawOutline(outline, { stroke: 'accent', thickness: 1.5, ...(index > 0 && { dash: [6, 4] }) }),
     ];
     return groupAt(ORIGIN, marks, { className: 'majority', meaning: { kind: 'majority', value: label } });
   });

@@ -15,7 +15,7 @@ import { type ClusterDrawContext, TIMER_ARC_RADIUS } from './hosts.ts';
 const CALLOUT_START_ANGLE = -1.4;
 const CALLOUT_ANGLE = -1;
 
-function listRunningServers({ hosts }: World): Server[] {
+export function listRunningServers({ hosts }: World): Server[] {
   const running = hosts.filter(isServerHost).filter(({ up, paused }) => up && !paused);
   return running.map(({ state }) => state.raft);
 }

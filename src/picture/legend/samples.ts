@@ -1,4 +1,4 @@
-import { AWAITED_SERVER_STYLE, CUT_LINE_STYLE, drawCutSign, PARTITION_LINE_STYLE } from '../cluster/connections.ts';
+import { AWAITED_SERVER_STYLE, CUT_LINE_STYLE, drawCutSign, ISLAND_STYLE } from '../cluster/connections.ts';
 import { drawServerDisc, drawTimerTrack, getTimerArcStyle, type ServerDiscStyle } from '../cluster/hosts.ts';
 import { drawTallyMarker, type TallyMarkerState } from '../cluster/tally-marker.ts';
 import { drawTimerArrow, drawTimerTick } from '../cluster/timer-marks.ts';
@@ -135,7 +135,10 @@ export const SAMPLES_BY_SECTION = {
     client: box({ stroke: 'text', thickness: 1.3 }, 'C1'),
     clientStatus: box({ stroke: 'line' }, '…'),
     awaited: line({ ...AWAITED_SERVER_STYLE, isRound: true }),
-    partition: line(PARTITION_LINE_STYLE),
+    partition: [
+      { kind: 'circle', x: -15, y: 0, radius: 8, ...ISLAND_STYLE },
+      { kind: 'rect', x: -2, y: -13, width: 25, height: 26, radius: 9, ...ISLAND_STYLE },
+    ],
     cut: [...CUT_ENDS, ...drawCutSign(true)],
     slowConnections: word('abc', { isStrong: false }),
     oneWayCut: [...CUT_ENDS, ...drawCutSign(false)],

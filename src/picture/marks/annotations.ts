@@ -110,24 +110,17 @@ export class AnnotationLayout {
 
   /**
    * Adds a server's role. It never stands beside or right below another server's, since the two would read as a phrase, and
-   * avoids the picture's last line, where a bold word reads as a heading of the table below. It may lie on its
-   * own server's circle, but is left out rather than put on a line between two groups. The disc shows the role too.
+   * avoids the picture's last line, where a bold word reads as a heading of the table below. It is left out
+   * rather than put on a shore between two islands, or in the way of lost messages. The disc shows the role too.
    */
-  addRoleWord(owner: Address, forms: readonly Annotation[], meaning: MarkRole): void {
+  addRoleWord(owner: Address, forms: readonly Annotation[], meaning: MarkRole, lostPaths: readonly Box[]): void {
     const { width, height } = this.layout.ring;
     const lastLine = { x: 0, y: height - FONT_SIZE, width, height: FONT_SIZE };
-    const otherWords = this.roleWords.map((box) => expandBox(box, ROLE_WORD_GAP, FONT_SIZE));
+    const obstacles = [...lostPaths, ...this.roleWords.map((box) => expandBox(box, ROLE_WORD_GAP, FONT_SIZE))];
 
-    const attempts = [
-      { cuts: this.taken.cuts, avoided: [lastLine, ...otherWords] },
-      { cuts: this.taken.cuts, avoided: otherWords },
-    ];
-    const isIsolated = this.layout.groups.some((group) => group.length === 1 && group[0] === owner);
-    if (isIsolated) attempts.push({ cuts: [], avoided: otherWords });
-
-    for (const { cuts, avoided } of attempts) {
+    for (const avoided of [[lastLine, ...obstacles], obstacles]) {
       for (const form of forms) {
-        const box = this.findFreeBox(owner, form, cuts, avoided);
+        const box = this.findFreeBox(owner, form, this.taken.cuts, avoided);
         if (box === null) continue;
         this.roleWords.push(box);
         this.placeAtOwner(owner, box, 'role-word', form, meaning);

@@ -113,12 +113,13 @@ export function drawMessagePointer(
   angle: number,
   pointer: MessagePointerKind,
 ): FigureMark {
-  const centre = { x: Math.round(getGlyphEdgeDistance(appearance, angle)) + 6.5, y: 0 };
+  const scale = appearance.isSmall === true ? SMALL_GLYPH_SCALE : 1;
+  const centre = { x: Math.round(getGlyphEdgeDistance(appearance, angle)) + 6.5 * scale, y: 0 };
   const turn = (angle * 180) / Math.PI;
   const path = strokedPathMark(POINTERS[pointer], { thickness: 2 });
 
   // The cross stays upright, because a rotated one looks like a plus sign.
-  const sign = groupAt(centre, [path], { turn: pointer === 'stopped' ? -turn : 0 });
+  const sign = groupAt(centre, [path], { turn: pointer === 'stopped' ? -turn : 0, scale });
   return groupAt(ORIGIN, [sign], { turn, className: 'message-pointer', meaning: { kind: pointer } });
 }
 

@@ -1,18 +1,9 @@
-import { at } from '#base/assert.ts';
 import { weakMemoize } from '#base/memoize.ts';
 import type { Address } from '#engine/simulation/types.ts';
 import { type ClusterLayout, getHostPosition, getPathBetweenHosts } from '../cluster/cluster-layout.ts';
-import { buildPartitionLines } from '../cluster/partition-shapes.ts';
+import { findIsland } from '../cluster/islands.ts';
 import { OUTER_RADIUS, SERVER_RADIUS } from '../cluster/ring.ts';
-import {
-  type Box,
-  distance,
-  distanceToBox,
-  distanceToSegment,
-  minBy,
-  type Point,
-  segmentCrossesBox,
-} from '../layout/point.ts';
+import { type Box, distance, distanceToBox, minBy, type Point, segmentCrossesBox } from '../layout/point.ts';
 import { getPointOnPath, MESSAGE_LANE_OFFSET, type MessagePath } from './message-path.ts';
 
 /** The path that all messages from one host to another take, from rim to rim. */
@@ -26,8 +17,8 @@ const POINT_SPACING = 4;
 /** Between close neighbours, a lane reaches this many px into their timer arcs, so that its messages can still move. */
 const MAX_OVERREACH = 8;
 const MIN_LENGTH = 24;
-/** A lane keeps this far from a partition line if it can, so that a small message does not touch the line. */
-const PARTITION_GAP = 8;
+/** A lane keeps this far from its island's shore if it can, so that a small message does not touch it. */
+const SHORE_GAP = 8;
 const CROSSING_COST = 1000;
 /** How far a detour bends towards the ring's centre, as a share of that distance. */
 const DETOUR_BENDS = [0, 0.15, 0.3, 0.45, 0.6, 0.8, 1, 1.3, -0.2, -0.5];
@@ -57,35 +48,21 @@ function chooseLane(layout: ClusterLayout, from: Address, to: Address): MessageL
   return createLane(layout, from, to, MESSAGE_LANE_OFFSET);
 }
 
-const listPartitionLines = weakMemoize(buildPartitionLines);
-
-/** Returns how near a lane comes to a partition line. */
-function measureGapToPartition({ points }: MessageLane, layout: ClusterLayout): number {
-  let gap = Infinity;
-  for (const line of listPartitionLines(layout)) {
-    for (let position = 1; position < line.points.length; position++) {
-      const start = at(line.points, position - 1);
-      const end = at(line.points, position);
-      for (const point of points) gap = Math.min(gap, distanceToSegment(start, end, point));
-    }
-  }
-  return gap;
-}
-
-/** Reroutes a lane within one side of a partition that would touch its line, and so seem to cross the partition. */
+/** Reroutes a lane within one side of a partition that would leave its island, and so seem to cross the partition. */
 function keepOnOwnSide(usual: MessageLane, layout: ClusterLayout, from: Address, to: Address): MessageLane {
-  const isWithinSide = layout.groups.some((group) => group.includes(from) && group.includes(to));
-  if (!isWithinSide || measureGapToPartition(usual, layout) >= PARTITION_GAP) return usual;
+  const island = findIsland(layout, from);
+  if (island?.servers.includes(to) !== true) return usual;
+
+  const measureGapToShore = ({ points }: MessageLane): number => Math.min(...points.map(island.getDepth));
+  if (measureGapToShore(usual) >= SHORE_GAP) return usual;
 
   const others = layout.servers.filter((server) => server !== from && server !== to);
   const obstacles = others.map((server) => getHostPosition(layout, server));
   const getCost = (lane: MessageLane): number => {
-    const gap = measureGapToPartition(lane, layout);
+    const gap = measureGapToShore(lane);
     const nearest = Math.min(...lane.points.flatMap((point) => obstacles.map((centre) => distance(point, centre))));
     const intrusion = Math.max(0, OUTER_RADIUS * layout.ring.scale - nearest);
-    // The points are spaced, so a lane that crosses the line can keep half of that distance.
-    const crosses = gap <= POINT_SPACING / 2;
-    return (crosses ? CROSSING_COST : 0) + Math.max(0, PARTITION_GAP - gap) + intrusion;
+    return (gap <= 0 ? CROSSING_COST : 0) + Math.max(0, SHORE_GAP - gap) + intrusion;
   };
 
   const detours = [MESSAGE_LANE_OFFSET, MESSAGE_LANE_OFFSET / 3].flatMap((aside) =>

@@ -1,7 +1,9 @@
 import { groupBy } from '#base/arrays.ts';
 import { clamp } from '#base/clamp.ts';
+import { isDeepEqual } from '#base/deep-equal.ts';
 import { createWeakCache } from '#base/memoize.ts';
 import type { ClusterEnvelope, ClusterSpec, World } from '#engine/cluster/types.ts';
+import { isClient } from '#engine/simulation/types.ts';
 import { messagesInFlight } from '#engine/simulation/world.ts';
 import { isSmallProtocol } from '#scenario/types.ts';
 import { type DrawnMoment, getDrawnProgress } from '#timeline/playback/message-progress.ts';
@@ -18,13 +20,12 @@ import {
   orderServersOnRing,
 } from '../cluster/cluster-layout.ts';
 import type { ClusterDrawContext } from '../cluster/hosts.ts';
-import { buildPartitionLines } from '../cluster/partition-shapes.ts';
+import { findIsland } from '../cluster/islands.ts';
 import {
   angleTo,
   type Box,
   boxAround,
   boxesOverlap,
-  distance,
   distanceToBox,
   expandBox,
   minBy,
@@ -32,6 +33,7 @@ import {
 } from '../layout/point.ts';
 import {
   DEFAULT_MESSAGE_APPEARANCE,
+  getMessageAppearance,
   getPayloadAppearance,
   type MessageAppearance,
   toPlainMark,
@@ -67,8 +69,10 @@ const TYPICAL_PROTOCOL_GLYPH = { ...DEFAULT_MESSAGE_APPEARANCE, label: 'PREPARE 
 const MAX_INSET_SHARE = 0.3;
 /** A message starts this far along its lane, where the lanes of a broadcast have spread out. */
 const DEPARTURE_DISTANCE = 32;
-/** Keeps a glyph and the cross in front of it on their side of a cut. */
+/** Keeps a glyph and the cross in front of it clear of a cut's sign. */
 const DISTANCE_TO_CUT = 26;
+/** Puts that cross on the shore. */
+const DISTANCE_TO_SHORE = 10;
 
 /** A heartbeat whose flight takes less wall-clock time than this fades, down to `MIN_OPACITY`. */
 const UNHURRIED_FLIGHT_MS = 600;
@@ -95,7 +99,7 @@ export interface MessageMoment extends DrawnMoment, MessageEmphasis {
   readonly usPerMs?: number | undefined;
 }
 
-/** One message, or a stack of those that are at the same place on a lane. */
+/** One message, or a stack of those that are at the same place on a lane or are stopped by the same cut. */
 export interface PlacedMessage {
   readonly envelopes: readonly [ClusterEnvelope, ...ClusterEnvelope[]];
   readonly look: MessageAppearance;
@@ -162,9 +166,12 @@ export function layOutMessages(moment: MessageMoment, context: ClusterDrawContex
   const stacks = new Map<string, { envelopes: [ClusterEnvelope, ...ClusterEnvelope[]]; fraction: number }>();
   for (const envelope of messages.filter((each) => !isOmitted(each, moment, context.layout))) {
     const fraction = jammed.has(envelope) ? FLOOD_PROGRESS : getFractionOfLane(envelope, moment, context);
-    const key = `${envelope.from} ${envelope.to} ${fraction}`;
+    const isStopped = !envelope.held && isCut(envelope, moment.world, context.layout);
+    const key = `${envelope.from} ${envelope.to} ${isStopped ? 'stopped' : fraction}`;
     const stack = stacks.get(key);
     if (stack === undefined) stacks.set(key, { envelopes: [envelope], fraction });
+    // A heartbeat does not speak for the entries that are stopped with it.
+    else if (isStopped && isHeartbeat(stack.envelopes[0]) && !isHeartbeat(envelope)) stack.envelopes.unshift(envelope);
     else stack.envelopes.push(envelope);
   }
 
@@ -274,18 +281,32 @@ function dropCoveredLabels(
   return above;
 }
 
+export function isHeartbeat({ message }: ClusterEnvelope): boolean {
+  return getMessageAppearance(message).kind === 'heartbeat';
+}
+
+function isCut({ from, to }: ClusterEnvelope, world: World, layout: ClusterLayout): boolean {
+  return getLinkBetween(world, layout, from, to)?.cut === true;
+}
+
 function placeStack(
   { envelopes, fraction }: Pick<PlacedMessage, 'envelopes' | 'fraction'>,
-  { world, usPerMs = 0, isAside, accented = [] }: MessageMoment,
+  { timeline, world, usPerMs = 0, isAside, accented = [] }: MessageMoment,
   context: ClusterDrawContext,
 ): PlacedMessage {
   const [{ from, to, roadUs }] = envelopes;
   const lane = getMessageLane(context.layout, from, to);
-  const look = getCommonAppearance(envelopes, context);
 
   let pointer: PlacedMessage['pointer'] = null;
   if (envelopes.every(({ held }) => held)) pointer = 'held';
-  else if (getLinkBetween(world, context.layout, from, to)?.cut === true) pointer = 'stopped';
+  else if (isCut(envelopes[0], world, context.layout)) pointer = 'stopped';
+
+  // A message that ends at its sender's shore has no room for words.
+  const isLost =
+    pointer === 'stopped' || envelopes.some((each) => getCutAhead(each, timeline, context.layout) !== null);
+  const look = isLost
+    ? toPlainMark(getAppearanceOnLane(envelopes[0], context))
+    : getCommonAppearance(envelopes, context);
 
   const mayFade = look.kind === 'heartbeat' && pointer !== 'held' && usPerMs > 0;
   const opacity = mayFade ? clamp(roadUs / usPerMs / UNHURRIED_FLIGHT_MS, MIN_OPACITY, 1) : 1;
@@ -351,18 +372,20 @@ export function getFractionOfLane(
   const inset = getInset(lane, spec);
   const progress = getDrawnProgress(moment.timeline, moment, envelope);
 
-  const cut = envelope.doomed
-    ? cacheCut(envelope, [layout], () => findCutAhead(envelope, moment.timeline, layout))
-    : null;
+  const cut = getCutAhead(envelope, moment.timeline, layout);
   const departure = Math.max(inset, Math.min(MAX_INSET_SHARE, DEPARTURE_DISTANCE / lane.length));
   if (cut === null) return departure + progress * (1 - inset - departure);
 
   // The engine drops the message after half its latency, and by then it has reached the cut.
-  const start = Math.min(departure, cut);
+  const start = Math.min(departure, cut / 2);
   return start + Math.min(1, 2 * progress) * (cut - start);
 }
 
 const cacheCut = createWeakCache<ClusterEnvelope, number | null>();
+
+function getCutAhead(envelope: ClusterEnvelope, timeline: Timeline, layout: ClusterLayout): number | null {
+  return envelope.doomed ? cacheCut(envelope, [layout], () => findCutAhead(envelope, timeline, layout)) : null;
+}
 
 /**
  * Returns the share of its lane that a message travels before a cut stops it, or null if it was not sent into one. The
@@ -380,10 +403,13 @@ function findCutAhead(
 
   const groups = findConnectedGroups(layout.servers, isOpen);
   const hasSameSeats = orderServersOnRing(layout.servers, groups).join() === layout.order.join();
-  const cuts = hasSameSeats ? buildPartitionLines({ ...layout, groups }).flatMap(({ points }) => points) : [];
+  const layoutAtSending = isDeepEqual(groups, layout.groups) ? layout : { ...layout, groups };
+  const island = hasSameSeats && !isClient(to) ? findIsland(layoutAtSending, from) : undefined;
 
   const { points, length } = getMessageLane(layout, from, to);
-  const reached = points.findIndex((point) => cuts.some((cut) => distance(cut, point) < DISTANCE_TO_CUT));
   // A single cut link has its sign in the middle.
-  return reached >= 0 ? reached / (points.length - 1) : Math.max(0, 0.5 - DISTANCE_TO_CUT / length);
+  if (island === undefined || island.servers.includes(to)) return Math.max(0, 0.5 - DISTANCE_TO_CUT / length);
+
+  const shore = points.findIndex((point) => island.getDepth(point) < 0);
+  return Math.max(0, (shore < 0 ? 1 : (shore - 0.5) / (points.length - 1)) - DISTANCE_TO_SHORE / length);
 }

@@ -27,6 +27,9 @@ export function drawPlacedMessage(message: PlacedMessage): FigureMark[] {
   if (envelopes.length === 1) return withMeaning(getMessageMeaning(envelopes[0], look), marks);
 
   const stack: Meaning = { kind: 'stack', count: envelopes.length };
+  // The counts of an isolated server's lanes would crowd its shore.
+  if (pointer === 'stopped') return withMeaning(stack, marks);
+
   const style = { hasHalo: true, className: 'message-count', meaning: stack };
   marks.push(labelAt(locateCount(message, ORIGIN), `${envelopes.length}×`, FontSize.caption, style));
 
@@ -46,7 +49,8 @@ function locateCount({ look, lane }: PlacedMessage, glyph: Point): Point {
 /** Returns the boxes of a message's glyph and count. */
 export function listCoveredBoxes(message: PlacedMessage): Box[] {
   const boxes = [getGlyphBox(message)];
-  if (message.envelopes.length > 1) boxes.push(boxAround(locateCount(message, message.at), COUNT_HALF_SIZE));
+  if (message.envelopes.length > 1 && message.pointer !== 'stopped')
+    boxes.push(boxAround(locateCount(message, message.at), COUNT_HALF_SIZE));
   return boxes;
 }
 

@@ -20,6 +20,7 @@ import { doesLaneCross } from './message-lane.ts';
 import {
   getAppearanceOnLane,
   getGlyphBox,
+  isHeartbeat,
   listDrawnMessages,
   type MessageMoment,
   type PlacedMessage,
@@ -105,10 +106,6 @@ function keepSeparate(names: readonly PlacedName[], annotations: readonly Box[])
 
 function getLetterBox({ box }: PlacedName): Box {
   return expandBox(box, -2, -3);
-}
-
-function isHeartbeat({ message }: ClusterEnvelope): boolean {
-  return getMessageAppearance(message).kind === 'heartbeat';
 }
 
 /** Where two names compete, the older one stays, unless it is a heartbeat's. */

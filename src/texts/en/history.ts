@@ -13,8 +13,6 @@ export const trail = {
   earlier: (message: string) => `earlier: ${message}`,
   hasSeen: (client: string, index: number) => `${client} has seen index ${index}`,
   hasApplied: (index: number) => `applied up to ${index}`,
-  /** The running voters on one side of a partition. */
-  side: (count: string, isMajority: boolean) => `${count} connected, ${isMajority ? 'a majority' : 'no majority'}`,
   steppedDown: (leader: string) => `leader ${leader} stepped down`,
   deposed: (leader: string, term: number, senders: string) =>
     `${leader} stepped down when term ${term} reached it by way of ${senders}`,

@@ -13,7 +13,7 @@ export const marks = {
   slow: 'slow',
   timerFrozen: 'timer frozen',
   electionTimeout: 'election timeout',
-  partition: 'partition',
+  majority: 'majority',
   votes: (got: number, voters: number) => `${got} of ${voters} votes`,
   preVotes: (got: number, voters: number) => `${got} of ${voters} pre-votes`,
   needs: (count: string, needed: number) => `${count}, needs ${needed}`,

@@ -12,7 +12,6 @@ export const trail: Texts['trail'] = {
   earlier: (message) => `此前：${message}`,
   hasSeen: (client, index) => `${client} 已见过索引 ${index}`,
   hasApplied: (index) => `已应用到 ${index}`,
-  side: (count, isMajority) => `互通 ${count}，${isMajority ? '构成多数派' : '不构成多数派'}`,
   steppedDown: (leader) => `领导者 ${leader} 已退位`,
   deposed: (leader, term, senders) => `任期 ${term} 经 ${senders} 传到 ${leader}，它因此退位`,
   reset: '定时器已重置',

@@ -14,7 +14,7 @@ export const marks: Texts['marks'] = {
   slow: '慢',
   timerFrozen: '定时器已冻结',
   electionTimeout: '选举超时',
-  partition: '网络分区',
+  majority: '多数派',
   votes: (got, voters) => `${got}/${voters} 票`,
   preVotes: (got, voters) => `${got}/${voters} 张预投票`,
   needs: (count, needed) => `${count}，需要 ${needed} 票`,

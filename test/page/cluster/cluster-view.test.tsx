@@ -15,6 +15,7 @@ import {
   drawFrame,
   factTypesAtCursor,
   openDefaultRun,
+  openSceneAt,
   seekStep,
   seekToMs,
   world,
@@ -218,4 +219,14 @@ it('leaves the other messages in place when one is dropped in a paused run', () 
     expect(places).toEqual(expect.arrayContaining(readPlaces()));
   }
   expect(readPlaces()).toEqual([]);
+});
+
+it('names the majority’s island, but not while a scene is about to ask for it', async () => {
+  render(<ClusterView />);
+  applyActions({ do: 'partition', groups: [[1], [2, 3, 4, 5]] });
+  expect(document.querySelector('.island-name')).toHaveTextContent(en.marks.majority);
+
+  await openSceneAt('two-leaders', null, 400);
+  expect(document.querySelectorAll('.shore')).toHaveLength(2);
+  expect(document.querySelector('.island-name')).toBeNull();
 });

@@ -109,14 +109,14 @@ describe('servers', () => {
     expect(readAt(scenario, 417, 'membership-badge')).toEqual(joint);
   });
 
-  it('name a frozen server and a partition', () => {
+  it('name a frozen server, and no majority where it would have to count', () => {
     const groups = [
       ['S1', 'S2'],
       ['S3', 'S4', 'S5'],
     ];
     const scenario = runWith({ at: 200, do: 'pause', server: 'S3' }, { at: 200, do: 'partition', groups });
     expect(readAt(scenario, 210, 'frozen-word')).toEqual([en.cluster.paused]);
-    expect(readAt(scenario, 210, 'cut-word')).toEqual([en.marks.partition]);
+    expect(readAt(scenario, 210, 'island-name')).toEqual([]);
   });
 
   it('label one timer arc only until the first failover is over', () => {

@@ -1,9 +1,15 @@
 import { expect, it } from 'vitest';
 import { at } from '#base/assert.ts';
-import { findConnectedGroups, layOutCluster, orderServersOnRing } from '#picture/cluster/cluster-layout.ts';
-import { buildPartitionLines, buildPartitionRegionPath, findGroupAtPoint } from '#picture/cluster/partition-shapes.ts';
-import { OUTER_RADIUS } from '#picture/cluster/ring.ts';
-import { distance } from '#picture/layout/point.ts';
+import {
+  findConnectedGroups,
+  getHostPosition,
+  layOutCluster,
+  orderServersOnRing,
+} from '#picture/cluster/cluster-layout.ts';
+import { findGroupAtPoint } from '#picture/cluster/group-preview.ts';
+import { listIslands } from '#picture/cluster/islands.ts';
+import { SERVER_RADIUS } from '#picture/cluster/ring.ts';
+import { distanceToBox, type Size } from '#picture/layout/point.ts';
 import { defaultScenario } from '#scenario/defaults.ts';
 import { scenarioToSpec } from '#scenario/spec.ts';
 
@@ -55,40 +61,41 @@ it('moves servers only if their groups interleave', () => {
 });
 
 /** Returns the layout for a partition such as `12|345`. */
-function layOutPartition(partition: string) {
+function layOutPartition(partition: string, size: Size) {
   const groups = partition.split('|').map((group) => Array.from(group, Number));
   const servers = groups.flat().sort((a, b) => a - b);
   const link = at(scenarioToSpec(defaultScenario).links, 0);
   const links = servers.flatMap((from) => servers.map((to) => ({ ...link, cut: !apart(groups)(from, to) })));
-  return layOutCluster(servers, links, { width: 620, height: 460 });
+  return layOutCluster(servers, links, size, true);
 }
 
-it.each([
-  ['12345', []],
-  ['12|345', ['line']],
-  ['15|234', ['line']],
-  ['1|2345', ['circle']],
-  ['1|245|3', ['circle', 'circle']],
-  ['12|3|45', ['line', 'circle']],
-  ['12|3456789', ['line']],
-])('separates %s with cuts that cross no server: %j', (partition, shapes) => {
-  const layout = layOutPartition(partition);
-  const cuts = buildPartitionLines(layout);
-  expect(cuts.map(({ isCircle }) => (isCircle ? 'circle' : 'line'))).toEqual(shapes);
-  const gaps = cuts
-    .flatMap(({ points }) => points)
-    .flatMap((point) => layout.ring.places.map((place) => distance(place, point)));
-  expect(Math.min(...gaps)).toBeGreaterThan(OUTER_RADIUS * layout.ring.scale);
+it('has no island while all servers are connected', () => {
+  expect(listIslands(layOutPartition('12345', { width: 620, height: 460 }))).toEqual([]);
 });
 
-it('has each group on its own side of the line', () => {
-  const layout = layOutPartition('15|234');
-  const { points } = at(buildPartitionLines(layout), 0);
-  const from = at(points, 0);
-  const to = at(points, points.length - 1);
-  const sides = layout.ring.places.map(({ x, y }) => (to.x - from.x) * (y - from.y) > (to.y - from.y) * (x - from.x));
-  expect(sides.map((side) => side === sides[0])).toEqual([true, false, false, false, true]);
-});
+it.each(['1|23', '1|2345', '12|345', '15|234', '13|245', '1|245|3', '123|4567', '1|23456789', '147|258|369'])(
+  'gives each side of %s an island that holds its servers, touches no other and stays in the picture',
+  (partition) => {
+    for (const size of [
+      { width: 620, height: 460 },
+      { width: 344, height: 260 },
+      { width: 380, height: 150 },
+    ]) {
+      const layout = layOutPartition(partition, size);
+      const islands = listIslands(layout);
+      expect(islands.map(({ servers }) => servers.join('')).sort()).toEqual(partition.split('|').sort());
+
+      for (const island of islands) {
+        const depths = island.servers.map((server) => island.getDepth(getHostPosition(layout, server)));
+        expect(Math.min(...depths)).toBeGreaterThan(SERVER_RADIUS * layout.ring.scale);
+
+        const otherShores = islands.flatMap((other) => (other === island ? [] : other.shore));
+        expect(Math.max(...otherShores.map(island.getDepth))).toBeLessThan(0);
+        expect(island.shore.filter((point) => distanceToBox(point, { x: 0, y: 0, ...size }) > 0)).toEqual([]);
+      }
+    }
+  },
+);
 
 it('finds the group under a dropped server', () => {
   const places = [
@@ -114,18 +121,4 @@ it('finds the group under a dropped server', () => {
       1,
     ),
   ).toBe(0);
-});
-
-it('draws a surface under one, two and more servers', () => {
-  expect(buildPartitionRegionPath([{ x: 1, y: 2 }])).toBe('M1 2h.01');
-  expect(
-    buildPartitionRegionPath([
-      { x: 1, y: 2 },
-      { x: 3, y: 4 },
-    ]),
-  ).toBe('M1 2L3 4Z');
-  const inner = { x: 5, y: 5 };
-  expect(
-    buildPartitionRegionPath([{ x: 0, y: 0 }, { x: 10, y: 0 }, inner, { x: 10, y: 10 }, { x: 0, y: 10 }]),
-  ).not.toContain('5 5');
 });

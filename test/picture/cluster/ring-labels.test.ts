@@ -3,7 +3,7 @@ import { NOTHING_HIDDEN } from '#analysis/questions/hidden-values.ts';
 import { FIGURE_BUILDERS } from '#features/export/formats/picture.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
 import { layOutCluster } from '#picture/cluster/cluster-layout.ts';
-import { buildNetworkFigure, listArrowPoints } from '#picture/cluster/connections.ts';
+import { listArrowPoints } from '#picture/cluster/connections.ts';
 import type { FigureInput } from '#picture/figure-input.ts';
 import { FontSize } from '#picture/layout/font-size.ts';
 import type { FigureMark } from '#picture/marks/mark.ts';
@@ -90,9 +90,8 @@ it('leaves the lane of a stopped message to the labels beyond the partition', ()
   const addresses = world.hosts.map(({ address }) => address);
   const layout = layOutCluster(addresses, world.links, LAPTOP);
   const context = { ...input, layout, spec: input.timeline.spec };
-  const cuts = buildNetworkFigure(world.links, context).cuts.flatMap(({ points }) => points);
 
-  const reserved = listArrowPoints(world, { isAnswer: false }, cuts, context);
+  const reserved = listArrowPoints(world, { isAnswer: false }, context);
   const lane = getMessageLane(layout, 1, 4).points;
   expect(reserved).toContain(lane[0]);
   expect(reserved).not.toContain(lane.at(-1));

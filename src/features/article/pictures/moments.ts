@@ -68,7 +68,11 @@ export function drawMoments(run: FigureRun, { panels }: MomentsPicture, playedMs
 function getInput(run: FigureRun, atMs: number): FigureInput {
   const { shows = [] } = run.file.figure;
   const omits = (['votes', 'terms'] as const).filter((mark) => !shows.includes(mark));
-  return { ...createFigureInput(run.scenario, run.timeline, getMoment(run, atMs), 0, en), omits };
+  // The figure with a partition lets the reader find out that it takes a majority.
+  return {
+    ...createFigureInput(run.scenario, run.timeline, getMoment(run, atMs), 0, en),
+    omits: [...omits, 'majority'],
+  };
 }
 
 /** Returns the size of each ring in a figure with this many panels, so that all fit on a phone together. */

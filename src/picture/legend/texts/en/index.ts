@@ -126,7 +126,8 @@ export const markKinds = {
   },
   partition: {
     name: 'Partition',
-    sentence: 'Servers on different sides cannot reach each other. A partition does not stop clients.',
+    sentence:
+      'Servers on different sides cannot reach each other. The cluster shows each side as an island. A partition does not stop clients.',
   },
   cut: {
     name: 'Cut connection',

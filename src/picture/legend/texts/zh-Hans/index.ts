@@ -90,7 +90,10 @@ const markKinds = {
     title: '{from} 正在等待 {to}',
     sentence: '客户端已向这台服务器发出请求，还没有收到应答。',
   },
-  partition: { name: '分区', sentence: '不同侧的服务器无法互相通信。分区不拦截客户端的消息。' },
+  partition: {
+    name: '分区',
+    sentence: '不同侧的服务器无法互相通信。集群图把每一侧画成一座岛。分区不拦截客户端的消息。',
+  },
   cut: { name: '切断的链路', title: '{from} 与 {to} 之间的链路已切断', sentence: '两个方向的消息都无法通过。' },
   slowConnections: {
     name: '慢链路',
