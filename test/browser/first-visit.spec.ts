@@ -245,3 +245,17 @@ test('the script’s pane says that it is loading until its editor has arrived',
   release();
   await expect(page.locator('.script-pane .cm-editor')).toBeVisible();
 });
+
+test.describe('a phone on its side', () => {
+  test.use({ hasTouch: true });
+  test('shows every row of the table while two servers lead', async ({ page }) => {
+    await page.setViewportSize({ width: 667, height: 375 });
+    await openFirstVisit(page);
+    await expect(page.locator('.log-table .log-cell').first()).toBeVisible();
+    await barButton(page, /^Partition/).click();
+    await page.getByRole('menuitem').first().click();
+    await expect(page.locator('.live-head')).toContainText('can reach a majority');
+
+    await expect(page.locator('[data-cell="4 1"]')).toBeInViewport({ ...WHOLLY, timeout: 2000 });
+  });
+});

@@ -32,8 +32,8 @@ export default function GradingPage() {
           <p>
             <b>{grading.drop}</b> {graded === null ? grading.accepted : grading.addsRows}
           </p>
-          <ChooseButton label={grading.chooseFiles} isFolder={false} />
-          <ChooseButton label={grading.chooseFolder} isFolder />
+          <ChooseButton label={grading.chooseFiles} isFolder={false} isPrimary={graded === null} />
+          <ChooseButton label={grading.chooseFolder} isFolder isPrimary={false} />
         </div>
         {(isCanvas || mayBeCanvas) && (
           <CheckboxField label={grading.isCanvas} checked={isCanvas} onChange={(checked) => void setCanvas(checked)} />
@@ -67,7 +67,13 @@ function listenForDrops(): () => void {
   return () => removeEventListener('drop', onDrop, { capture: true });
 }
 
-function ChooseButton({ label, isFolder }: { readonly label: string; readonly isFolder: boolean }) {
+interface ChooseButtonProps {
+  readonly label: string;
+  readonly isFolder: boolean;
+  readonly isPrimary: boolean;
+}
+
+function ChooseButton({ label, isFolder, isPrimary }: ChooseButtonProps) {
   const input = useRef<HTMLInputElement>(null);
 
   const choose = (): void => {
@@ -86,7 +92,7 @@ function ChooseButton({ label, isFolder }: { readonly label: string; readonly is
 
   return (
     <>
-      <Button variant={isFolder ? 'secondary' : 'primary'} onClick={choose}>
+      <Button variant={isPrimary ? 'primary' : 'secondary'} onClick={choose}>
         {label}
       </Button>
       <input ref={input} type="file" hidden multiple aria-label={label} onChange={onChange} />
