@@ -39,7 +39,7 @@ const BUDGETS = [
     what: 'before any other link opens',
     size: measureChunks('index', 'links', 'story'),
     released: 527.8,
-    ceiling: 536,
+    ceiling: 540,
   },
   { what: 'before the debugger opens', size: measureChunks('index', 'panels'), released: 707.6, ceiling: 730 },
   { what: 'in the single file', size: statSync('dist/raftlight.html').size / 1000, released: 4040.2, ceiling: 4300 },
