@@ -53,7 +53,7 @@ export function arrangeDebuggerTabs({ view, scene, choice, screen, fitsThreePane
   const hasRoomForPicture = view.isShareDocked ? screen === 'wide' : fitsThreePanes;
   const holdsPicture = scene.isScriptOpen && !hasRoomForPicture;
   if (holdsPicture) panes.unshift('cluster');
-  const first = holdsPicture && !choice.isDebuggerOpen ? 'cluster' : 'story';
+  const first = holdsPicture && (!choice.isDebuggerOpen || view.isShareDocked) ? 'cluster' : 'story';
 
   const leftOpen = choice.sidePanes.filter((pane) => pane === 'details' || pane === 'code');
   const [active = first] = [...view.tabs, scene.primaryPane === 'cluster' ? '' : scene.primaryPane, ...leftOpen]

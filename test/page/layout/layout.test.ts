@@ -308,7 +308,7 @@ it.each([
 });
 
 it('lets the story give way to the picture between a script and Share, except on a wide screen', () => {
-  const view = { ...INITIAL_VIEW, isShareDocked: true };
+  const view = { ...INITIAL_VIEW, ...DEBUGGER, isShareDocked: true };
   const viewport = { isTall: true, isVeryTall: true, isSpacious: true, fitsThreePanes: true };
   const getFrontTab = (screen: ScreenSize) =>
     computeLayout(view, { ...SCENE, isScriptOpen: true }, { ...viewport, screen }).tabs?.active;
