@@ -2,6 +2,7 @@ import { act, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { editActions } from '#page/store/branches/action-edit.ts';
+import { compareWith } from '#page/store/branches/comparison.ts';
 import { getCurrentBranch } from '#page/store/current-run.ts';
 import { en } from '#texts/en/index.ts';
 import { app, applyActions, openDefaultRun, renderDialog, seekToMs, timeline } from '../../page/page.tsx';
@@ -31,11 +32,12 @@ it('puts another branch beside the current one', async () => {
   expect(app()).toMatchObject({ branchId: 2, besideId: 1 });
 });
 
-it('shows another branch and closes', async () => {
+it('shows another branch alone, and closes', async () => {
+  compareWith(1);
   const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
   await userEvent.click(within(dialog).getByRole('button', { name: en.branches.switchToName(en.shell.mainBranch) }));
   expect(getCurrentBranch(app()).name).toBe('original');
-  expect(app().dialog).toBeNull();
+  expect(app()).toMatchObject({ dialog: null, besideId: null });
 });
 
 it('deletes a branch, and keeps the focus in the list', async () => {

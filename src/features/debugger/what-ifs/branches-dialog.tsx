@@ -27,13 +27,17 @@ export default function BranchesDialog() {
   );
 }
 
+function showAlone(id: number): void {
+  compareWith(null);
+  appStore.getState().switchBranch(id);
+}
+
 function BranchRow({ branch }: { readonly branch: Branch }) {
   const labels = useTexts().branches;
   const { id, name, parent, forkStep } = branch;
   const parentName = useAppState((state) => state.branches.find((other) => other.id === parent)?.name);
   const isShown = useAppState((state) => state.branchId === id);
   const [isRenaming, setRenaming] = useState(false);
-  const { switchBranch, removeBranch } = appStore.getState();
 
   const closeAndRun = (action: (id: number) => void) => (): void => {
     closeDialog();
@@ -42,7 +46,7 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
   const remove = ({ currentTarget }: MouseEvent): void => {
     // This button is about to unmount.
     focusInSight(currentTarget.closest('ul')?.querySelector('[aria-current] button'));
-    removeBranch(id);
+    appStore.getState().removeBranch(id);
   };
 
   return (
@@ -54,7 +58,7 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
           className="branch-name"
           aria-label={labels.switchToName(name)}
           data-autofocus={isShown || undefined}
-          onClick={closeAndRun(switchBranch)}
+          onClick={closeAndRun(showAlone)}
         >
           <b dir="auto">{name}</b>
           <small>
