@@ -63,7 +63,9 @@ function Line({ index, runs, changes }: Props & { readonly changes: string | nul
   const room = LINE_LENGTHS[isSmallScreen(useLayout().screen) ? 'small' : 'large'];
   const share = useAppState(({ language }) => (language === 'en' ? 1 : WIDE_CHARACTER_SHARE));
   const broken = violation && texts.narration.brokenNow(texts.invariants[violation.invariant].title);
-  const maxLength = room * share - introduction.length - (broken?.length ?? 0);
+  const left = room * share - introduction.length - (broken?.length ?? 0);
+  // A reply's list of changes can fill the reserved lines by itself. What has happened then gets lines of its own.
+  const maxLength = changes === null ? left : Math.max(left, LINE_LENGTHS.small * share);
 
   const leadUp = useMemo(() => {
     const note = notes[index];
