@@ -7,7 +7,6 @@ import { choosePaneForMark, fitPicture, splitPicture } from '../layout/picture-s
 import type { Stage } from '../layout/stage.ts';
 import { isLargeScreen, isSmallScreen, readViewport } from '../layout/viewport.ts';
 import type { ScreenSize, Viewport } from '../store/view/view-types.ts';
-import { isLongNote } from './note-length.ts';
 
 /**
  * A link's preview is the page without its controls. It has the page's class names, so the page's own style sheet puts
@@ -170,10 +169,10 @@ function renderTwoColumns({ head, ring, table, screen }: PreviewParts): string {
 
 /** Returns the HTML of the reader. It mirrors `ReaderWords`. */
 function renderReader(notes: PreviewNotes, { ring, table, screen }: PreviewParts): string {
+  const words = isLargeScreen(screen) ? renderNoteColumn(notes) : renderNoteStack(notes);
   return `<div class="live live-${screen} two-columns" data-column="notes">
     <div class="pane picture-pane"></div>
-    ${renderNoteStack(notes)}
-    ${isLargeScreen(screen) ? '<div class="pane note-column"></div>' : ''}
+    ${words}
     ${renderFitted(ring, table)}
     <div class="live-foot"></div>
   </div>`;
@@ -184,11 +183,23 @@ function renderFitted(ring: string, table: string): string {
   return `<div class="picture-column fitted-picture">${ring}${table}</div>`;
 }
 
+function renderNoteText(text: string): string {
+  return `<span class="note-text" dir="auto">${escapeHtml(text)}</span>`;
+}
+
+function renderNoteColumn({ texts, opening }: PreviewNotes): string {
+  const rows = texts.map(
+    (text, index) => `<li aria-current="${index === opening}" ${index === 0 || index === opening ? 'data-heading' : ''}>
+      <span class="note-number">${index + 1}</span>
+      <div class="note-open">${renderNoteText(text)}<small class="note-caption">&nbsp;</small></div>
+    </li>`,
+  );
+  return `<div class="pane note-column"><ol class="notes">${rows.join('')}</ol></div><div class="reader-line"></div>`;
+}
+
 function renderNoteStack({ texts, opening }: PreviewNotes): string {
   const renderCard = (text: string, attributes: string): string =>
-    `<div class="note-card" ${attributes} ${isLongNote(text) ? 'data-long' : ''}>
-      <p class="note-heading">&nbsp;</p><span class="note-text" dir="auto">${escapeHtml(text)}</span>
-    </div>`;
+    `<div class="note-card" ${attributes}><p class="note-heading">&nbsp;</p>${renderNoteText(text)}</div>`;
   const spacers = texts.filter((_, index) => index !== opening).map((text) => renderCard(text, 'aria-hidden="true"'));
 
   return `<div class="reader-words">

@@ -1,5 +1,4 @@
 import { Sentence } from '../headline/sentence.tsx';
-import { isLongNote } from '../preview/note-length.ts';
 import type { NoteRun } from '../scene/use-note-runs.ts';
 import { NoteCaption } from '../sharing/note-caption.tsx';
 import { useAppState } from '../store/hooks.ts';
@@ -12,7 +11,7 @@ interface Props {
   readonly isSpacer?: boolean;
 }
 
-/** One note, whole. Its heading keeps anybody from taking it for the page's own words. */
+/** One note, whole. Its tint and its heading keep anybody from taking it for the page's own words. */
 export function NoteCard({ index, run, isSpacer = false }: Props) {
   const { reader } = useTexts();
   const note = useAppState(({ notes }) => notes[index]);
@@ -24,7 +23,7 @@ export function NoteCard({ index, run, isSpacer = false }: Props) {
   const received = index < firstNote ? 'earlier' : sent;
   const author = note.isOwn === true ? 'own' : received;
   return (
-    <div className="note-card" aria-hidden={isSpacer || undefined} data-long={isLongNote(note.text) || undefined}>
+    <div className="note-card" aria-hidden={isSpacer || undefined}>
       <p className="note-heading">
         <b>{reader.headings[author](count === 1 ? '' : reader.position(index + 1, count))}</b>{' '}
         <NoteCaption note={note} run={run} />

@@ -55,7 +55,7 @@ export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
       </section>
     );
 
-  // A laptop has Back and Next below the story.
+  // A laptop has Back and Next below its column of notes.
   if (isReader && !isLargeScreen(screen))
     return (
       <section className="transport transport-reader" aria-label={transport.region}>

@@ -14,6 +14,7 @@ export const reader = {
     earlier: (position: string) => `Earlier note ${position}`,
     own: (position: string) => `Your note ${position}`,
   },
+  groups: { sender: 'From the sender', reply: 'Reply', earlier: 'Earlier in the conversation', own: 'From you' },
   onRun: (name: string) => `run “${name}”`,
   before: 'So far, in short: ',
   since: (number: number) => `Since note ${number}, in short: `,

@@ -15,6 +15,7 @@ export const reader: Texts['reader'] = {
     earlier: (position) => `较早的留言 ${position}`,
     own: (position) => `您的留言 ${position}`,
   },
+  groups: { sender: '来自发送者', reply: '回复', earlier: '之前的对话', own: '您写的' },
   onRun: (name) => `运行“${name}”`,
   before: '此前的要点：',
   since: (number) => `第 ${number} 条留言之后的要点：`,

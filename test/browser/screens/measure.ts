@@ -206,7 +206,11 @@ export function measurePage(): Measurements {
       ...placed,
       coveredBy: element.matches(':disabled') ? null : findCover(placed.inView, isCover, owner),
       // The marks of a story are as far apart as its lanes and rows, and lines of code and a table's rows as their text.
-      needsTouchSize: element.matches(FIELDS) && drawing === null && element.closest('.code-line, .processes') === null,
+      // On a phone, the run's name lies between the track and the action bar, and Menu has the same command.
+      needsTouchSize:
+        element.matches(FIELDS) &&
+        drawing === null &&
+        element.closest('.code-line, .processes, .transport-runs') === null,
       isPrimary: element.matches('.primary:enabled'),
       isMainAction:
         root === document.body &&

@@ -278,14 +278,9 @@ async function reply(): Promise<string> {
   return copyLink();
 }
 
-it('hangs each note of a conversation on its row, or below the fork of its run, in Debug too', async () => {
+it('hangs each note of a conversation on its row, or below the fork of its run, in Debug', async () => {
   await receive(await reply(), 'laptop');
   const inWhatIf = [[NOTES[0]?.text], [NOTES[1]?.text], ['original', NOTES[2]?.text], ['Now nobody leads.']];
-  expect(readRemarks()).toEqual(inWhatIf);
-  expect(screen.getByRole('region', { name: share.notes.region })).toHaveTextContent(
-    'Reply: note 4 of 4 run “if S5 crashes”',
-  );
-
   await press(topbar.debug);
   expect(readRemarks()).toEqual(inWhatIf);
 
@@ -301,11 +296,25 @@ it('hangs each note of a conversation on its row, or below the fork of its run, 
   expect(getLayout(app()).isComparison).toBe(true);
 });
 
+it('calls a reply so, and names the run of each note', async () => {
+  const link = await reply();
+  await receive(link, 'phone');
+  expect(screen.getByRole('region', { name: share.notes.region })).toHaveTextContent(
+    'Reply: note 4 of 4 run “if S5 crashes”',
+  );
+
+  await receive(link, 'laptop');
+  const last = document.querySelector('.notes > :last-child');
+  expect(last).toHaveAttribute('data-heading', reader.groups.reply);
+  expect(last).toHaveTextContent('run “if S5 crashes”');
+});
+
 it('leads from a note in the story to its run and its moment', async () => {
   const { moments } = await explain();
   await receive(await reply(), 'laptop');
+  await press(topbar.debug);
   await press(/Where is x=8/);
-  expect([readNote(), stateHash(world())]).toEqual([NOTES[2]?.text, moments[2]]);
+  expect(stateHash(world())).toBe(moments[2]);
 });
 
 it('gives the terms no bare numbers beside those of the notes, and offers no folding of the table', async () => {
