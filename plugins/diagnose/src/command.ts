@@ -139,11 +139,12 @@ function toJsonReport(report: ClusterLogReport, text: LocalizedLogReport) {
   const { findings, safety } = report;
   const toLocations = (lines: readonly LogLineLocation[]) =>
     lines.map(({ file, line }) => ({ file: files[file]?.name, line }));
+  const toJsonServers = (all: typeof servers) => all.map(({ steadyUs: _, ...server }) => server);
 
   return {
     files,
-    servers,
-    otherClusters,
+    servers: toJsonServers(servers),
+    otherClusters: otherClusters.map(toJsonServers),
     from: formatIsoTimestamp(firstLineUs),
     to: formatIsoTimestamp(toUs),
     lastLeader,

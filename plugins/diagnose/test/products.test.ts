@@ -209,7 +209,7 @@ describe('Vault', () => {
     expect(summaryOf(...logs)).toMatch(patternOf(en.clusterLogs.found.sealed, { servers: 's2 and s3' }));
     expect(summaryOf(...logs)).not.toMatch(anyOf(en.clusterLogs.causes.majorityEnded, en.clusterLogs.causes.someEnded));
     const lanes = buildClusterDiagramData(parseSampleLogs(logs), analyzeSampleLogs(logs));
-    expect([...getLaneStatesAt(lanes, 75e6).values()].map(({ state }) => state)).toEqual(['up', 'paused', 'paused']);
+    expect([...getLaneStatesAt(lanes, 70e6).values()].map(({ state }) => state)).toEqual(['up', 'paused', 'paused']);
   });
 
   it('runs on when an operator seals it', () => {
@@ -336,7 +336,7 @@ it('a vote that etcd answers after a freeze does not date the election', () => {
       lines.map(([second, text]) => `${stamp(second)} I | ${text}`),
     ),
   );
-  expect(outage?.from).toBeCloseTo(20.5);
+  expect(outage?.from).toBeCloseTo(20.1);
   expect(outage?.least).toBeLessThanOrEqual(2);
 });
 

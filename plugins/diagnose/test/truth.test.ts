@@ -3,7 +3,7 @@ import { fillTemplate } from '#texts/template.ts';
 import { sampleCases, sampleSeeds } from '../../../test/level.ts';
 import { patternOf } from '../../../test/text-patterns.ts';
 import { outagesToJson } from '../src/describe/outages.ts';
-import { getCutLinksAt, getLaneStatesAt } from '../src/state/lanes.ts';
+import { findLeaderAt, getCutLinksAt, getLaneStatesAt } from '../src/state/lanes.ts';
 import { analyzeWithPicture } from './compare-pictures.ts';
 import { findFalseClaims, listLogSelections } from './false-claims.ts';
 import {
@@ -19,6 +19,8 @@ import { en } from './texts.ts';
 import { getSampleTruth } from './truth.ts';
 
 const { causes, found, lengths } = en.clusterLogs;
+
+type Line = readonly [second: number, text: string];
 
 function listFalseClaims(cluster: SampleClusterName, logs: readonly SampleLogFile[]): string[] {
   return findFalseClaims(logs, getSampleTruth(cluster), analyzeSampleLogs(loadSampleLogs(cluster)));
@@ -81,9 +83,84 @@ it('blames no network for the silence of a server whose log has ended', () => {
   expect(getCutLinksAt(lanes, lanes.endUs).size).toBe(0);
 });
 
-describe('hashicorp/raft, in lines that a model wrote', () => {
-  type Line = readonly [second: number, text: string];
+describe('etcd, in lines that a model wrote', () => {
+  const toUs = (second: number): number => (Date.UTC(2026, 5, 1, 9) + second * 1000) * 1000;
 
+  function logOf(name: string, ...lines: Line[]): SampleLogFile {
+    const formatLine = ([second, text]: Line): string =>
+      `${new Date(toUs(second) / 1000).toISOString().replace('T', ' ').replace('Z', '')} I | ${text}`;
+    return { name, lines: lines.map(formatLine) };
+  }
+
+  const starts = (second: number, id: string): Line[] => [
+    [second, 'etcdmain: etcd Version: 3.4.23'],
+    [second, 'etcdserver: election = 1000ms'],
+    [second, `raft: ${id} switched to configuration voters=(161 178 195)`],
+  ];
+  const stands = (second: number, id: string, term: number): Line[] => [
+    [second, `raft: ${id} is starting a new election at term ${term - 1}`],
+    [second, `raft: ${id} became candidate at term ${term}`],
+    [second, `raft: ${id} received MsgVoteResp from ${id} at term ${term}`],
+  ];
+  const leads: Line[] = [
+    ...starts(0, 'a1'),
+    ...stands(2, 'a1', 2),
+    [2, 'raft: a1 became leader at term 2'],
+    [2, 'raft.node: a1 elected leader a1 at term 2'],
+  ];
+  const follows = (id: string): Line[] => [...starts(0, id), [2.01, `raft.node: ${id} elected leader a1 at term 2`]];
+  const probes = (second: number): Line => [
+    second,
+    'rafthttp: health check for peer c3 could not connect: i/o timeout',
+  ];
+
+  it('dates a pause by the heartbeat interval that its line states', () => {
+    const late = 'etcdserver: failed to send out heartbeat on time (exceeded the 1s timeout for 28s, to b2)';
+    const { serverFaults } = analyzeSampleLogs([logOf('n1', ...leads, [50, late])]);
+
+    expect(serverFaults).toMatchObject([{ kind: 'frozen', earliestUs: toUs(20), fromUs: toUs(21) }]);
+  });
+
+  it.each([
+    ['a pause', probes(30)],
+    ['a restart', [30, 'etcdmain: the server is already initialized as member before']],
+  ] as const)('draws no leader in a silence after which the log ends, as it may during %s', (_, last) => {
+    const { report, lanes } = analyzeWithPicture([
+      logOf('n1', ...leads, [10, 'mvcc: finished scheduled compaction at 9'], last),
+      logOf('n2', ...starts(30, 'b2')),
+    ]);
+
+    expect(findLeaderAt(report, lanes, 9e6)).toBe(1);
+    expect(findLeaderAt(report, lanes, 20e6)).toBeNull();
+    expect(getLaneStatesAt(lanes, 20e6).has(1)).toBe(false);
+  });
+
+  const stopped = logOf('n1', ...leads, [10, 'pkg/osutil: received terminated signal, shutting down...']);
+
+  it('does not take an election for lost because the candidate’s log ends in it', () => {
+    const report = analyzeSampleLogs([
+      stopped,
+      logOf('n2', ...follows('b2'), ...stands(11.5, 'b2', 3)),
+      logOf('n3', ...starts(12.4, 'c3')),
+    ]);
+
+    expect(report.lastLeader).toBeNull();
+  });
+
+  it('does not date an election by a vote with which a log ends', () => {
+    const vote = 'raft: b2 [logterm: 2, index: 9, vote: 0] cast MsgVote for c3 [logterm: 2, index: 9] at term 3';
+    const report = analyzeSampleLogs([
+      stopped,
+      logOf('n2', ...follows('b2'), [11.5, vote]),
+      logOf('n4', ...starts(12.3, 'd4'), [12.4, 'raft.node: d4 elected leader c3 at term 3']),
+    ]);
+
+    // c3 may have won at second 11.5.
+    expect(outagesToJson(report).filter(({ leastSeconds }) => leastSeconds > 1.5)).toEqual([]);
+  });
+});
+
+describe('hashicorp/raft, in lines that a model wrote', () => {
   function logOf(name: string, ...lines: Line[]): SampleLogFile {
     const formatLine = ([second, text]: Line): string =>
       `${new Date(Date.UTC(2026, 5, 1, 9) + second * 1000).toISOString()} [INFO]  raft: ${text}`;
@@ -128,6 +205,17 @@ describe('hashicorp/raft, in lines that a model wrote', () => {
     expect(last?.mostSeconds).toBeGreaterThanOrEqual(12);
     expect(last?.assumedTimeoutSeconds).toEqual([3.5, 7]);
     expect(listFindingSentences(report).at(-1)).toMatch(patternOf(lengths.assuming, { timeout: '3.5 to 7 s' }));
+  });
+
+  it('starts no outage with the exit of a former leader that only a later leader misses', () => {
+    const closed = 'failed to heartbeat to: peer=p error=EOF';
+    const report = analyzeSampleLogs([
+      logOf('p', follows(0), ...wins(2, 2)),
+      logOf('q', [29, closed], ...wins(32, 4), [32.5, 'failed to contact: server-id=p time=501ms']),
+    ]);
+
+    // q may have led in term 3, long after p.
+    expect(outagesToJson(report).filter(({ leastSeconds }) => leastSeconds > 1)).toEqual([]);
   });
 
   it('tells of a leader that removed itself and runs on', () => {

@@ -237,7 +237,12 @@ it('does not claim that there is no leader given a single log that does not list
 });
 
 it('does not claim that there is no leader if one may have been elected before the other log begins', () => {
-  const leader: Lines = [...START, ...ELECTION, [15, 'etcdmain: etcd Version: 3.4.23']];
+  const leader: Lines = [
+    ...START,
+    ...ELECTION,
+    [15, 'etcdmain: etcd Version: 3.4.23'],
+    [16, 'rafthttp: peer b2 became active'],
+  ];
   const missed: Lines = [
     [9.9, 'etcdserver: restarting member b2 in cluster f at commit index 4'],
     [10, 'rafthttp: failed to dial a1 on stream Message (connection refused)'],

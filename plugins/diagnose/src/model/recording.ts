@@ -64,6 +64,8 @@ export interface LoggedServerIdentity {
   readonly hasLog: boolean;
   /** The time range of the server's log on its own clock, including lines unrelated to Raft. */
   readonly logSpanUs: readonly [fromUs: number, toUs: number] | null;
+  /** The time of the line before the log's last burst. Until that burst, the process may have been paused or down. */
+  readonly steadyUs?: number;
 }
 
 /** The file and line number of a log line. */
@@ -173,6 +175,8 @@ export interface SlownessFact {
   readonly count: number;
   /** The longest duration or delay among the summarised lines. Null if none of them gives one. */
   readonly worstUs: number | null;
+  /** The heartbeat interval, if the line states it. */
+  readonly everyUs?: number;
 }
 
 type RoleFact =

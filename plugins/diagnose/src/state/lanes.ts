@@ -121,22 +121,25 @@ interface KnownLeadership extends TimeIntervalUs {
 
 /** Returns for how long the findings put each leader in office. If none tells of its end, that is only a moment. */
 function listKnownLeaderships(report: ClusterLogReport): KnownLeadership[] {
-  const { leaderPeriods, findings, lastLeader, serverFaults } = report;
+  const { leaderPeriods, findings, lastLeader, serverFaults, spans } = report;
   const changes = findings.filter((finding) => finding.type === 'leaderChange');
   const faultStarts = serverFaults.map(({ fromUs, earliestUs = fromUs }) => ({ us: earliestUs }));
   faultStarts.sort((a, b) => a.us - b.us);
   return leaderPeriods.flatMap(({ leader, fromUs, ledUs, watchedUntilUs }, index) => {
     const nextUs = leaderPeriods[index + 1]?.fromUs ?? Infinity;
     const endUs = report.toUs ?? fromUs;
-    if (nextUs === Infinity && lastLeader !== null && lastLeader !== 'nobody')
-      return { leader, fromUs: watchedUntilUs >= endUs - SAME_END_US ? fromUs : endUs, toUs: Infinity };
+    const seenUs = spans.find(({ toUs }) => toUs === watchedUntilUs)?.steadyUs ?? watchedUntilUs;
+    if (nextUs === Infinity && lastLeader !== null && lastLeader !== 'nobody') {
+      const seen = watchedUntilUs >= endUs - SAME_END_US && seenUs > fromUs ? [{ leader, fromUs, toUs: seenUs }] : [];
+      return [...seen, { leader, fromUs: endUs, toUs: Infinity }];
+    }
     if (ledUs < fromUs) return [];
 
     const [, end] = findItemsAroundTime(changes, fromUs);
     const isOwnEnd = end?.before === leader && end.fromUs <= nextUs;
     // A fault may have cost the leader its majority, which only its own log would show.
     const [, fault] = findItemsAroundTime(faultStarts, fromUs);
-    const toUs = isOwnEnd ? Math.min(end.earliestUs, fault?.us ?? Infinity, watchedUntilUs) : fromUs;
+    const toUs = isOwnEnd ? Math.min(end.earliestUs, fault?.us ?? Infinity, seenUs) : fromUs;
     return { leader, fromUs, toUs: Math.max(fromUs + 1, toUs) };
   });
 }
@@ -214,7 +217,7 @@ function toCertainFault(fault: ServerFault, log: readonly StatedFact[]): ServerF
 
 /** Returns the times in which a server may already have failed or lost its leadership, or may be back. */
 function listDoubtfulTimes(
-  { serverFaults, findings, timeoutUs }: ClusterLogReport,
+  { serverFaults, findings, spans, timeoutUs }: ClusterLogReport,
   server: ServerKey,
   log: readonly StatedFact[],
 ): TimeIntervalUs[] {
@@ -234,7 +237,13 @@ function listDoubtfulTimes(
     .filter((fault) => fault.server === server && fault.kind === 'frozen')
     .map(({ toUs }) => ({ fromUs: Number(toUs) - 1, toUs: Number(toUs) + timeoutUs / 2 }));
 
-  return [...exits, ...ends, ...resumes]
+  // A log may end with the first lines after a pause or restart, before one of them tells of it.
+  const toldUs = log.findLast((line) => tellsRole(line) && !line.isInferred)?.us ?? -Infinity;
+  const tails = spans
+    .filter((span) => span.server === server)
+    .map(({ steadyUs, toUs }) => ({ fromUs: Math.max(steadyUs, toldUs), toUs }));
+
+  return [...exits, ...ends, ...resumes, ...tails]
     .map(({ fromUs, toUs }) => ({ fromUs: fromUs + 1, toUs }))
     .filter(({ fromUs, toUs }) => fromUs < toUs);
 }

@@ -417,17 +417,8 @@ export function findProcessFreezes(
         (isAbruptStepDown(sliceByTime(log, toUs, toUs + 50_000), fromUs, serverEvidence) ||
           wouldHaveLogged(fromUs, toUs, leaderPeriods, serverEvidence)));
     if (woken.some(isSlowDisk) || !isShown) return [];
-    return [
-      {
-        kind: 'frozen',
-        server,
-        fromUs,
-        earliestUs,
-        toUs,
-        peers: [],
-        evidence: toUniqueLineLocations(log[index - 1], event, after),
-      },
-    ];
+    const evidence = toUniqueLineLocations(log[index - 1], event, after);
+    return [{ kind: 'frozen', server, fromUs, earliestUs, toUs, peers: [], evidence }];
   });
 }
 
@@ -469,15 +460,12 @@ const showsStart = (event: ClusterLogEvent): boolean =>
 /** Finds the pause that a resumed leader reports itself, as a late heartbeat or as its reason for stepping down. */
 function findSelfReportedSilence(woken: LogEventList, fromUs: number, evidence: ServerEvidence) {
   const silences = woken.map((event) => {
-    const lateUs = isEventType(event, 'slow') && event.fact.what === 'heartbeat' ? event.fact.worstUs : 0;
+    const late = isEventType(event, 'slow') && event.fact.what === 'heartbeat' ? event.fact : null;
     const isReason = isEventType(event, 'contactLost') && woken.some((other) => isEventType(other, 'quorumLost'));
-    const sinceUs = event.us - ((isReason ? event.fact.silentUs : lateUs) ?? 0);
-    // The pause began within one interval after the last heartbeat, and that is a tenth of the timeout by default.
-    return {
-      sinceUs: sinceUs + (lateUs ? getMaxTimeoutUs(event.server, evidence) / 10 : 0),
-      earliestUs: sinceUs,
-      event,
-    };
+    const earliestUs = event.us - ((isReason ? event.fact.silentUs : late?.worstUs) ?? 0);
+    // The pause began within one interval after the last heartbeat. By default that is a tenth of the timeout.
+    const everyUs = late?.worstUs ? (late.everyUs ?? getMaxTimeoutUs(event.server, evidence) / 10) : 0;
+    return { sinceUs: earliestUs + everyUs, earliestUs, event };
   });
   // A running leader, too, reports a silence as long as its lease, which is at most one election timeout.
   const isTooLong = ({ sinceUs, event }: SilenceOnset): boolean =>

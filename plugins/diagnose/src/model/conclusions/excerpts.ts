@@ -1,8 +1,10 @@
+import { groupBy } from '#base/arrays.ts';
 import { at } from '#base/assert.ts';
 import { isConnectionRefused, showsPeerUnreachable } from '../evidence/contact-signals.ts';
 import { type ClusterLogEvent, entersRole, isEventType, type LogEventList } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';
-import { getOrCreate, type ServerKey, toUniqueLineLocations } from '../recording.ts';
+import { type ServerKey, toUniqueLineLocations } from '../recording.ts';
+import { createFinding } from './findings.ts';
 import type { LoggedLeaderPeriod } from './leader-periods.ts';
 import type { LostElectionStreak } from './lost-elections.ts';
 import type { ClusterLogReport, LogFinding } from './report.ts';
@@ -51,8 +53,7 @@ export function findUntoldStatements(
   if (last === undefined || loss?.server !== last.leader || loss.us < last.fromUs) return untold;
   if (changes.some(({ type, fromUs }) => type === 'leaderChange' && fromUs >= last.fromUs)) return untold;
 
-  const { server, us } = loss;
-  return [...untold, { type: 'leadershipLost', server, fromUs: us, toUs: us, evidence: toUniqueLineLocations(loss) }];
+  return [...untold, createFinding({ type: 'leadershipLost', server: loss.server }, loss)];
 }
 
 /** Whether a candidate's term keeps rising while the others refuse it because they have a leader. */
@@ -80,13 +81,9 @@ function getCandidate(event: ClusterLogEvent): ServerKey | null {
 }
 
 function findCandidacies(events: LogEventList): Candidacy[] {
-  const byCandidate = new Map<ServerKey, ClusterLogEvent[]>();
-  for (const event of events) {
-    const candidate = getCandidate(event);
-    if (candidate !== null) getOrCreate(byCandidate, candidate, () => []).push(event);
-  }
+  return [...Map.groupBy(events, getCandidate)].flatMap(([server, lines]): Candidacy | [] => {
+    if (server === null) return [];
 
-  return [...byCandidate].map(([server, lines]): Candidacy => {
     const listVoters = (isGranted: boolean): ServerKey[] => {
       const voters = lines.flatMap(({ fact, server: writer }) => {
         if (fact.type === 'voteCounted') return fact.isGranted === isGranted ? fact.peer : [];
@@ -125,20 +122,15 @@ function findCandidacies(events: LogEventList): Candidacy[] {
 /** Reports the peers that a server failed to reach, unless a fault already tells of them. */
 function findSilentPeers(events: LogEventList, faults: readonly ServerFault[]): LogFinding[] {
   const explained = new Set(faults.flatMap(({ server, peers }) => [server, ...peers]));
-  const byPair = new Map<string, ClusterLogEvent<'contactLost'>[]>();
-  for (const event of events) {
-    const isSilent = isConnectionRefused(event) || showsPeerUnreachable(event);
-    if (isSilent && isEventType(event, 'contactLost') && !explained.has(event.fact.peer))
-      getOrCreate(byPair, `${event.server} ${event.fact.peer}`, () => []).push(event);
-  }
-  return [...byPair.values()].flatMap((lines): LogFinding[] => {
+  const losses = events
+    .filter((event) => isConnectionRefused(event) || showsPeerUnreachable(event))
+    .filter((event) => isEventType(event, 'contactLost'))
+    .filter(({ fact }) => !explained.has(fact.peer));
+  return groupBy(losses, ({ server, fact }) => `${server} ${fact.peer}`).map((lines): LogFinding => {
     const [first] = lines;
-    const last = lines.at(-1);
-    if (first === undefined || last === undefined) return [];
+    const last = lines.at(-1) ?? first;
     const detail = { server: first.server, peer: first.fact.peer, isRefused: last.fact.why === 'refused' };
-    return [
-      { type: 'silentPeer', ...detail, fromUs: first.us, toUs: last.us, evidence: toUniqueLineLocations(first, last) },
-    ];
+    return createFinding({ type: 'silentPeer', ...detail }, first, last);
   });
 }
 

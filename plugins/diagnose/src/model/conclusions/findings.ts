@@ -138,13 +138,9 @@ function isDisruptive({ isPre, count }: LostElectionStreak): boolean {
 }
 
 /** Creates a finding that spans from the first of these lines to the last. */
-function createFinding(detail: LogFindingDetail, ...lines: (ClusterLogEvent | undefined)[]): LogFinding {
-  return {
-    ...detail,
-    fromUs: lines[0]?.us ?? 0,
-    toUs: lines.at(-1)?.us ?? 0,
-    evidence: toUniqueLineLocations(...lines),
-  };
+export function createFinding(detail: LogFindingDetail, ...lines: (ClusterLogEvent | undefined)[]): LogFinding {
+  const evidence = toUniqueLineLocations(...lines);
+  return { ...detail, fromUs: lines[0]?.us ?? 0, toUs: lines.at(-1)?.us ?? 0, evidence };
 }
 
 /** Returns a function that maps a single line to a finding, skipping lines that repeat an earlier finding. */
@@ -163,8 +159,7 @@ function createSingleLineFinder({ clocksAheadUs }: LogEvidence): (event: Cluster
 
 /** Groups complaint or slowness lines by their kind. */
 function groupByKind<T extends ClusterLogEvent<'complaint' | 'slow'>>(all: readonly T[]): [T['fact']['what'], T[]][] {
-  const kinds = new Set(all.map(({ fact }) => fact.what));
-  return [...kinds].map((what) => [what, all.filter(({ fact }) => fact.what === what)]);
+  return [...Map.groupBy(all, ({ fact }) => fact.what)];
 }
 
 function findComplaints({ events }: LogEvidence, isLeaderKnown: boolean): LogFinding[] {
@@ -179,10 +174,8 @@ function findComplaints({ events }: LogEvidence, isLeaderKnown: boolean): LogFin
 function findCountedRanges({ events }: LogEvidence): LogFinding[] {
   const lines = events.filter((event) => isEventType(event, 'counted'));
   const times = lines.map(({ us, fact }) => ({ fromUs: us, toUs: us + fact.lengthUs }));
-  const finding = createFinding(
-    { type: 'counted', times, ...sumElectionLineCounts(lines.map(({ fact }) => fact)) },
-    lines[0],
-  );
+  const counts = sumElectionLineCounts(lines.map(({ fact }) => fact));
+  const finding = createFinding({ type: 'counted', times, ...counts }, lines[0]);
   return lines.length === 0 ? [] : [{ ...finding, toUs: times.at(-1)?.toUs ?? null }];
 }
 
@@ -198,17 +191,14 @@ function findSlowness(evidence: LogEvidence): LogFinding[] {
       // A slow operation is logged when it completes.
       const fromUs = first.us - (first.fact.worstUs ?? 0);
       const toUs = (lines.at(-1) ?? worst).us;
-      const finding = {
-        ...worst.fact,
-        what,
-        server,
-        count,
-        fromUs,
-        toUs,
-        ...(count === 1 && isSilentWrite(worst, evidence) && ({ isSilent: true } as const)),
+      const { type, worstUs } = worst.fact;
+      const finding = { type, what, count, worstUs, server, fromUs, toUs };
+      return {
+        ...finding,
+        ...(count === 1 && isSilentWrite(worst, evidence) && { isSilent: true }),
+        ...(!missing.noGapsNear(fromUs, toUs) && { isAtLeast: true }),
         evidence: toUniqueLineLocations(first, worst),
       };
-      return missing.noGapsNear(fromUs, toUs) ? finding : { ...finding, isAtLeast: true };
     }),
   );
 }

@@ -175,17 +175,18 @@ function findLeaderlessIntervals(succession: Succession, context: DiagnosisConte
 }
 
 /**
- * Whether the time of the election is known. Other servers may notice a leader long after its election, unless they
- * have just voted. A server that resumes from a freeze answers old vote requests, so its votes date nothing.
+ * Whether the time of the election is known. Other servers may notice a leader long after its election, unless one has
+ * just voted and its log goes on. After a freeze a server answers old vote requests, so its votes date nothing.
  */
 function isElectionSeen(
   { isHearsay, fromUs, term }: LoggedLeaderPeriod,
-  { events, serverFaults }: DiagnosisContext,
+  { events, serverFaults, spans }: DiagnosisContext,
 ): boolean {
   const hasResumed = ({ server, us }: ClusterLogEvent): boolean =>
     serverFaults.during(us - US_PER_SECOND, us).some((fault) => fault.server === server && fault.kind === 'frozen');
   const isVote = (event: ClusterLogEvent): boolean =>
-    isEventType(event, 'voteGranted', 'voteRefused') || entersRole(event, 'candidate');
+    (isEventType(event, 'voteGranted', 'voteRefused') || entersRole(event, 'candidate')) &&
+    spans.some((span) => span.server === event.server && span.toUs >= fromUs);
   return (
     !isHearsay ||
     sliceByTime(events, fromUs - US_PER_SECOND, fromUs).some(
@@ -223,7 +224,7 @@ function rulesOutHiddenLeader(
   };
   const coversGap = (span: ServerLogTimeSpan): boolean => {
     if (!voters(us).includes(span.server) || span.fromUs > earliestUs) return false;
-    const toleranceUs = followersLogLeader || next === undefined ? US_PER_SECOND : 3 * context.timeoutUs;
+    const toleranceUs = followersLogLeader || next === undefined ? 0 : 3 * context.timeoutUs;
     return span.toUs >= Math.max(us, toUs - toleranceUs) || endsWithExit(span);
   };
 
@@ -420,10 +421,10 @@ function findElectionObstacles(
 
 /**
  * Whether the cluster has no leader when the logs end. The last proven interval may instead end because a server found
- * a leader.
+ * a leader, or because its log ends before the others.
  */
 function isLeaderlessAtEnd(fromUs: number, succession: Succession, context: DiagnosisContext): boolean {
-  const { proven, searches, timeoutUs, doClocksDiffer } = context;
+  const { proven, searches, spans, timeoutUs, doClocksDiffer } = context;
   const { end, toUs } = succession;
   // A leader that lacked a majority only right after its election carries on without logging anything, so assume that
   // it is still in office.
@@ -435,7 +436,10 @@ function isLeaderlessAtEnd(fromUs: number, succession: Succession, context: Diag
     doClocksDiffer || (toUs - fromUs < timeoutUs && searches.during(toUs, toUs).length > 0)
       ? undefined
       : proven.during(Math.max(fromUs, toUs - 2 * timeoutUs), toUs).at(-1);
-  return last !== undefined && !searches.during(last.toUs, last.toUs).some((search) => mayHaveFoundLeader(search.last));
+  const mayHaveEnded = (search: LeaderSearchInterval): boolean =>
+    mayHaveFoundLeader(search.last) ||
+    (search.toUs === last?.toUs && spans.some((span) => span.server === search.server && span.toUs < toUs));
+  return last !== undefined && !searches.during(last.toUs, last.toUs).some(mayHaveEnded);
 }
 
 /** Whether the server followed a leader until its search. A search may also begin with a start, or with its log. */
@@ -474,7 +478,7 @@ function inferEndFromFollowers(
   };
 
   const missed = sliceByTime(mentions, fromUs - 2 * timeoutUs, toUs + SHUTDOWN_GRACE_US).find(
-    (event) => getImpliedLeader(event) !== null,
+    (event) => getImpliedLeader(event) === leaderPeriod?.leader,
   );
   const silence =
     missed && findSilenceOnset(mentions, Math.max(afterUs, fromUs - 3 * timeoutUs), toUs + 1, context, afterUs);

@@ -44,10 +44,7 @@ export function findLostElections(
   votersAt: VotersAtTimeLookup,
 ): LostElectionStreak[] {
   const { logs, areDistinct, missing, timeoutUs } = evidence;
-  const winners = new Map<number, ServerKey>();
-  for (const { term, leader } of leaderPeriods) {
-    if (term !== null) winners.set(term, leader);
-  }
+  const winners = new Map(leaderPeriods.map(({ term, leader }) => [term, leader]));
 
   const isAlone = (server: ServerKey, us: number): boolean => {
     const activeFaults = faults.at(us).filter((fault) => isUnresponsiveAt(fault, us));

@@ -17,6 +17,8 @@ export interface ServerLogTimeSpan {
   readonly server: ServerKey;
   readonly fromUs: number;
   readonly toUs: number;
+  /** Until this time the log would show a pause or restart of its server. */
+  readonly steadyUs: number;
 }
 
 /** Returns the cluster's voters at a time, or null if the logs do not show them. */
@@ -82,10 +84,10 @@ export function collectLogEvidence(recording: ParsedClusterLogs): LogEvidence {
 
 /** Returns the time range of each server's log, corrected for clock skew. */
 function computeLogSpans({ servers }: ParsedClusterLogs, clocks: ReadonlyMap<ServerKey, number>): ServerLogTimeSpan[] {
-  return servers.flatMap(({ key: server, logSpanUs }) => {
+  return servers.flatMap(({ key: server, logSpanUs, steadyUs = 0 }) => {
     if (logSpanUs === null) return [];
     const aheadUs = clocks.get(server) ?? 0;
-    return [{ server, fromUs: logSpanUs[0] - aheadUs, toUs: logSpanUs[1] - aheadUs }];
+    return [{ server, fromUs: logSpanUs[0] - aheadUs, toUs: logSpanUs[1] - aheadUs, steadyUs: steadyUs - aheadUs }];
   });
 }
 

@@ -68,8 +68,8 @@ const ETCD_RULES: readonly MessageRule[] = [
     (value, notes) => {
       // etcd logs by how much the pause exceeded two heartbeat intervals.
       const byUs = parseGoDurationUs(value('by', 'exceeded-duration'));
-      const everyUs = parseGoDurationUs(value('every', 'heartbeat-interval'));
-      notes.recordSlowness('heartbeat', byUs === null ? null : byUs + 2 * (everyUs ?? 0));
+      const everyUs = parseGoDurationUs(value('every', 'heartbeat-interval')) ?? undefined;
+      notes.recordSlowness('heartbeat', byUs === null ? null : byUs + 2 * (everyUs ?? 0), everyUs);
     },
   ],
   [

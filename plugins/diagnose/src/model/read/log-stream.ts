@@ -31,6 +31,9 @@ export interface LogStream {
   fromUs: number;
   toUs: number;
   lastUs: number;
+  /** When the stream's last burst of lines began and, in `steadyUs`, the time of the line before it. */
+  burstUs: number;
+  steadyUs: number;
   /**
    * The line just before the longest gap in time since the last Raft line. If a process start follows, this is taken as
    * the last line of the previous process.
@@ -95,6 +98,8 @@ export function createLogStream(fallback: string): LogStream {
     fromUs: Infinity,
     toUs: -Infinity,
     lastUs: -Infinity,
+    burstUs: -Infinity,
+    steadyUs: -Infinity,
     pause: null,
     place: { file: 0, line: 0 },
     shiftUs: null,
@@ -147,6 +152,9 @@ export function resolveLineTime(stream: LogStream, time: LogTimestamp): number {
   const lengthUs = preciseUs - stream.lastUs;
   if (lengthUs < Infinity && lengthUs >= (stream.pause?.lengthUs ?? US_PER_SECOND))
     stream.pause = { place: stream.place, atUs: stream.lastUs, lengthUs };
+
+  if (preciseUs >= stream.burstUs + US_PER_SECOND) [stream.steadyUs, stream.burstUs] = [stream.toUs, preciseUs];
+  else if (preciseUs <= stream.burstUs - US_PER_SECOND) stream.steadyUs = Math.max(stream.steadyUs, preciseUs);
 
   stream.lastUs = preciseUs;
   stream.fromUs = Math.min(stream.fromUs, preciseUs);

@@ -1,10 +1,12 @@
 import { getOrCreate, type LoggedServerIdentity, type ServerKey } from '../recording.ts';
+import type { LogStream } from './log-stream.ts';
 
 interface KnownServer {
   name: string | null;
   readonly addresses: Set<string>;
   hasLog: boolean;
   logSpanUs: readonly [fromUs: number, toUs: number] | null;
+  steadyUs?: number;
 }
 
 /** Matches IDs that are meaningless to people: a UUID or etcd's hexadecimal hash. */
@@ -75,12 +77,13 @@ export class ServerNameResolver {
   }
 
   /** Records that the server has a log covering this time span. `span` is null if the log has no timestamps. */
-  registerLog(key: ServerKey, span: { readonly fromUs: number; readonly toUs: number } | null): void {
+  registerLog(key: ServerKey, span: Pick<LogStream, 'fromUs' | 'toUs' | 'steadyUs'> | null): void {
     const server = this.entry(key);
     server.hasLog = true;
     if (span === null) return;
     const [fromUs, toUs] = server.logSpanUs ?? [Infinity, -Infinity];
     server.logSpanUs = [Math.min(fromUs, span.fromUs), Math.max(toUs, span.toUs)];
+    server.steadyUs = Math.max(server.steadyUs ?? span.fromUs, span.steadyUs);
   }
 
   /** Returns all servers, sorted by label. */
@@ -90,12 +93,11 @@ export class ServerNameResolver {
     const labelCounts = new Map<string, number>();
     for (const { label } of named) labelCounts.set(label, (labelCounts.get(label) ?? 0) + 1);
     named.sort((a, b) => (sortKey(a.label) < sortKey(b.label) ? -1 : 1));
-    return named.map(({ key, label, addresses, hasLog, logSpanUs }) => ({
+    return named.map(({ key, label, addresses, name: _, ...log }) => ({
       key,
       label: label !== key && (labelCounts.get(label) ?? 0) > 1 ? `${label} (${key})` : label,
       addresses: [...addresses],
-      hasLog,
-      logSpanUs,
+      ...log,
     }));
   }
 

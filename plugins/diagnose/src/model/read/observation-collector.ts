@@ -134,12 +134,12 @@ export class LogObservationCollector {
   }
 
   /** Records a slow operation. All such lines within one second are merged into the first one's fact. */
-  recordSlowness(what: SlownessFact['what'], worstUs: number | null): void {
+  recordSlowness(what: SlownessFact['what'], worstUs: number | null, everyUs?: number): void {
     const { stream, atUs } = this;
     const last = stream.slow.get(what);
     const line = `${atUs} ${worstUs}`;
     if (last === undefined || !this.isSoonAfter(last.draft)) {
-      this.record({ type: 'slow', what, count: 1, worstUs });
+      this.record({ type: 'slow', what, count: 1, worstUs, ...(everyUs && { everyUs }) });
       const draft = this.drafts.at(-1);
       if (draft !== undefined) stream.slow.set(what, { draft, lines: new Set([line]) });
       return;
