@@ -218,6 +218,26 @@ describe('hashicorp/raft, in lines that a model wrote', () => {
     expect(outagesToJson(report).filter(({ leastSeconds }) => leastSeconds > 1)).toEqual([]);
   });
 
+  it('does not name a leader after a later line has named another', () => {
+    const timesOut = (second: number, lastLeader = ''): Line => [
+      second,
+      `heartbeat timeout reached, starting election: last-leader-id=${lastLeader}`,
+    ];
+    const report = analyzeSampleLogs([
+      logOf('p', timesOut(10, 'q'), [14, 'failed to contact: server-id=q time=501ms'], timesOut(41.9, 'q')),
+      logOf(
+        'q',
+        timesOut(32, 'p'),
+        [39.5, 'failed to contact quorum of nodes, stepping down'],
+        timesOut(41),
+        timesOut(42.9),
+      ),
+      logOf('r', timesOut(40.3, 'q'), timesOut(42)),
+    ]);
+
+    expect(report.findings).not.toContainEqual(expect.objectContaining({ before: 'p' }));
+  });
+
   it('tells of a leader that removed itself and runs on', () => {
     const removal: Line[] = [
       [20, 'updating configuration: command=RemoveServer server-id=p'],

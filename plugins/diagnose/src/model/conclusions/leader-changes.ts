@@ -95,9 +95,9 @@ function isStillLeader(
   if (leaderPeriod === undefined) return false;
   const { leader, term, watchedUntilUs } = leaderPeriod;
   const waitUs = getMaxFollowerWaitUs(context);
-  const isNamed = sliceByTime(context.events, us - waitUs, us + waitUs).some(
-    (event) => getImpliedLeader(event) === leader,
-  );
+  // A later line that names another leader outranks the earlier ones.
+  const sinceUs = sliceByTime(context.events, us - waitUs, us).findLast(getImpliedLeader)?.us ?? us;
+  const isNamed = sliceByTime(context.events, sinceUs, us + waitUs).some((event) => getImpliedLeader(event) === leader);
   const isNextTerm = next?.term === (term ?? Number.NaN) + 1 && isElectionSeen(next, context);
   return isNamed || us <= watchedUntilUs + context.timeoutUs || isNextTerm;
 }
