@@ -135,6 +135,26 @@ describe('etcd, in lines that a model wrote', () => {
     expect(getLaneStatesAt(lanes, 20e6).has(1)).toBe(false);
   });
 
+  it('takes the connections that a removed server closes for no exits of its peers', () => {
+    const removal: Line[] = [
+      [10, 'etcdserver/membership: removed member a1 from cluster f'],
+      [10.01, 'rafthttp: lost the TCP streaming connection with peer b2 (stream Message reader)'],
+      [10.01, 'rafthttp: failed to read b2 on stream Message (EOF)'],
+    ];
+    const { serverFaults } = analyzeSampleLogs([logOf('n1', ...leads, ...removal), logOf('n2', ...follows('b2'))]);
+
+    expect(serverFaults).toEqual([]);
+  });
+
+  it('takes no step-down from a log that begins after the election', () => {
+    const { leaderPeriods } = analyzeSampleLogs([
+      logOf('n1', probes(2.5), [4, 'raft: a1 became follower at term 8']),
+      logOf('n2', ...follows('b2')),
+    ]);
+
+    expect(leaderPeriods).toMatchObject([{ leader: 'a1', toUs: null }]);
+  });
+
   const stopped = logOf('n1', ...leads, [10, 'pkg/osutil: received terminated signal, shutting down...']);
 
   it('does not take an election for lost because the candidate’s log ends in it', () => {
@@ -168,9 +188,12 @@ describe('hashicorp/raft, in lines that a model wrote', () => {
   }
 
   const follows = (second: number): Line => [second, 'entering follower state'];
-  const wins = (second: number, term: number, lastLeader = ''): Line[] => [
+  const stands = (second: number, term: number, lastLeader = ''): Line[] => [
     [second, `heartbeat timeout reached, starting election: last-leader-id=${lastLeader}`],
     [second, `entering candidate state: term=${term}`],
+  ];
+  const wins = (second: number, term: number, lastLeader = ''): Line[] => [
+    ...stands(second, term, lastLeader),
     [second + 0.02, 'entering leader state'],
   ];
   const losesMajority = (second: number, lease: string): Line[] => [
@@ -236,6 +259,39 @@ describe('hashicorp/raft, in lines that a model wrote', () => {
     ]);
 
     expect(report.findings).not.toContainEqual(expect.objectContaining({ before: 'p' }));
+  });
+
+  it('expects no line from a former leader while it follows', () => {
+    const stepsDown: Line[] = [[32, 'peer has newer term, stopping replication: peer=q'], follows(32)];
+    const report = analyzeSampleLogs([
+      logOf('p', follows(0), ...wins(10, 4, 'q'), ...stepsDown, ...stands(41.9, 7, 'q'), ...stands(43, 8)),
+      logOf(
+        'q',
+        [36, 'failed to heartbeat to: peer=r error=EOF'],
+        [39.5, 'failed to contact: server-id=p time=501ms'],
+        [39.5, 'failed to contact quorum of nodes, stepping down'],
+        follows(39.5),
+        ...stands(41, 7),
+      ),
+    ]);
+
+    expect(report.serverFaults.map(({ kind }) => kind)).not.toContain('frozen');
+  });
+
+  it('does not take a winner’s later lines to show that it led before', () => {
+    const report = analyzeSampleLogs([
+      logOf(
+        'p',
+        [54, 'Election timeout reached, restarting election'],
+        [54, 'entering candidate state: term=14'],
+        [54, 'failed to make requestVote RPC: target="{Voter r r}" error="connection refused"'],
+        [56, 'entering leader state'],
+        [56.5, 'failed to contact: server-id=q time=501ms'],
+      ),
+      logOf('q', follows(0), ...stands(12, 3, 'p')),
+    ]);
+
+    expect(report.findings.filter(({ type }) => type === 'leaderChange')).toMatchObject([{ before: null }]);
   });
 
   it('tells of a leader that removed itself and runs on', () => {

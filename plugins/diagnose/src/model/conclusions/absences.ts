@@ -366,19 +366,21 @@ function inferExitFromPeers(lines: LogEventList, aliveUs: number, serverEvidence
 
 /**
  * Whether a closed connection indicates that the peer exited. Connections also close on reconnects, and when the
- * logging server itself stops or is frozen.
+ * logging server itself stops, is removed or is frozen.
  */
 function isPermanentClose(event: ClusterLogEvent, serverEvidence: ServerEvidence): boolean {
   const { us } = event;
   const { server, logs } = serverEvidence;
-  const log = serverEvidence.logs.get(event.server) ?? [];
+  const log = logs.get(event.server) ?? [];
   if (!serverEvidence.missing.noGapsNear(us, us)) return false;
 
   const isAtEdge = !hasItemInTimeRange(log, 0, us - US_PER_SECOND)
     ? !sliceByTime(log, us, us + SHUTDOWN_GRACE_US).some(showsLossOrTimeout)
     : !hasItemInTimeRange(log, us + US_PER_SECOND / 4, Infinity) && !logs.has(server);
-  const isStopping = sliceByTime(log, us - US_PER_SECOND, us + US_PER_SECOND / 4).some((nearby) =>
-    isEventType(nearby, 'stopped'),
+  const isStopping = sliceByTime(log, us - US_PER_SECOND, us + US_PER_SECOND / 4).some(
+    ({ fact }) =>
+      fact.type === 'stopped' ||
+      (fact.type === 'memberChanged' && fact.change === 'removed' && fact.peer === event.server),
   );
   return !isAtEdge && !isStopping && !isReopened(event, serverEvidence.mentions, US_PER_SECOND);
 }
@@ -495,7 +497,7 @@ function wouldHaveLogged(
   if (2 * missedBy >= voters(fromUs).length) return true;
 
   const nextUs = next ? next.fromUs : Infinity;
-  if (leaderPeriod?.leader !== server)
+  if (leaderPeriod?.leader !== server || (leaderPeriod.toUs ?? Infinity) < fromUs)
     return Math.max(leaderPeriod?.toUs ?? Infinity, fromUs) + 3 * timeoutUs < Math.min(toUs, nextUs);
   const isOverdue = nextUs < toUs - timeoutUs / 2 || (missedBy > 1 && toUs - fromUs > SHUTDOWN_GRACE_US);
   return isOverdue && woken.some((event) => isEventType(event, 'role'));

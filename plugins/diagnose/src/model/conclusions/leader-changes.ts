@@ -97,7 +97,8 @@ function isStillLeader(
   const waitUs = getMaxFollowerWaitUs(context);
   // A later line that names another leader outranks the earlier ones.
   const sinceUs = sliceByTime(context.events, us - waitUs, us).findLast(getImpliedLeader)?.us ?? us;
-  const isNamed = sliceByTime(context.events, sinceUs, us + waitUs).some((event) => getImpliedLeader(event) === leader);
+  const untilUs = Math.min(us + waitUs, next?.leader === leader && !next.isHearsay ? next.fromUs - 1 : Infinity);
+  const isNamed = sliceByTime(context.events, sinceUs, untilUs).some((event) => getImpliedLeader(event) === leader);
   const isNextTerm = next?.term === (term ?? Number.NaN) + 1 && isElectionSeen(next, context);
   return isNamed || us <= watchedUntilUs + context.timeoutUs || isNextTerm;
 }

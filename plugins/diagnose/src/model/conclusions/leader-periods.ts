@@ -70,7 +70,7 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
           ?.slice(-1)
           .find((line) => line.us > event.us && isEventType(line, 'newerTerm')));
     // A log that begins later may begin after its server has stepped down.
-    const isLogged = spans.some((span) => span.server === leader && span.fromUs <= event.us + US_PER_SECOND);
+    const isLogged = spans.some((span) => span.server === leader && span.fromUs <= event.us);
     const end = isLogged || isEventType(stepDown, 'quorumLost') ? stepDown : undefined;
     const isHearsay = event.server !== leader || !isEventType(event, 'role', 'leaderKnown');
     return {
