@@ -110,6 +110,6 @@ function narrowCell(cell: EntryCell, width: number): EntryCell | null {
   const { term, command, isStacked = false } = cell;
   if (width < measureLetters(command || String(term)) + LABEL_PADDING) return null;
 
-  const hasTerm = isStacked || command === '' || width >= measureLetters(term + command) + ONE_LINE_CELL_PADDING;
+  const hasTerm = isStacked || command === '' || width >= measureLetters(`${term}${command}`) + ONE_LINE_CELL_PADDING;
   return { ...cell, width, letters: countDisplayColumns(command), isCommandOnly: !hasTerm };
 }

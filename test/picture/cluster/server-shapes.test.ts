@@ -3,7 +3,7 @@ import { loadFigure } from '#features/article/figure-run.ts';
 import { runFigure } from '#features/article/model/figure.ts';
 import { drawPanels } from '#features/article/pictures/draw.ts';
 import { buildClusterFigure } from '#picture/cluster/cluster-figure.ts';
-import { SAMPLES_BY_SECTION } from '#picture/legend/samples.ts';
+import { SAMPLES } from '#picture/legend/samples.ts';
 import { omitMarks } from '#picture/marks/mark.ts';
 import { afterScript } from '../figure-inputs.ts';
 import { findShapelessServers, listServerMarks } from '../server-shapes.ts';
@@ -15,7 +15,7 @@ it('the article’s first figure draws five servers with an outline and a fill',
 });
 
 it('so does the legend, which the manual shows too', () => {
-  const samples = Object.values(SAMPLES_BY_SECTION).flatMap((section) => Object.values(section));
+  const samples = Object.values(SAMPLES);
   expect(samples.flatMap(listServerMarks).length).toBeGreaterThan(8);
   expect(samples.flatMap(findShapelessServers)).toEqual([]);
 });
