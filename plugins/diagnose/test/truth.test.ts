@@ -54,6 +54,18 @@ it.each([
   expect(listFalseClaims(cluster, logs)).toEqual([]);
 });
 
+it.each([
+  ['a server to which a stream was open has run', 'etcd-cluster', 'n1.log n3.log n4.log', 7050],
+  ['a leader may step down before a follower names it', 'etcd-clocks', 'n1.log n3.log', 7032],
+  ['a peer whose log begins late may have missed a restart', 'etcd-shutdown', 'n1.log n2.log', 7053],
+  ['a log may begin with a step-down', 'etcd-shutdown', 'n2.log n3.log', 7031],
+] as const)('%s', (_, cluster, files, seed) => {
+  const selections = listLogSelections(loadSampleLogs(cluster), [seed]);
+  const cut = selections.filter(({ name }) => name === `${files}, cut ${seed}`);
+
+  expect(cut.map(({ logs }) => listFalseClaims(cluster, logs))).toEqual([[]]);
+});
+
 it('names the leader that a follower’s own line names', () => {
   const logs = loadSampleLogs('hashicorp-cluster').filter(({ name }) => name === 'server-2.log');
 
@@ -155,6 +167,69 @@ describe('etcd, in lines that a model wrote', () => {
     expect(leaderPeriods).toMatchObject([{ leader: 'a1', toUs: null }]);
   });
 
+  const readFails = (second: number, peer: string, error = 'read tcp 10.0.0.1:1->10.0.0.2:2: i/o timeout'): Line => [
+    second,
+    `rafthttp: failed to read ${peer} on stream Message (${error})`,
+  ];
+  const losesLeader = (second: number, id: string): Line[] => [
+    ...stands(second, id, 3),
+    [second, `raft.node: ${id} lost leader a1 at term 3`],
+  ];
+
+  it('draws no leader between the loss of its majority and its step-down', () => {
+    const stepsDown: Line[] = [
+      [12, 'raft: a1 stepped down to follower since quorum is not active'],
+      [12, 'raft: a1 became follower at term 2'],
+    ];
+    const { report, lanes } = analyzeWithPicture([logOf('n1', ...leads, ...stepsDown)]);
+
+    expect(findLeaderAt(report, lanes, 11.9e6)).toBeNull();
+  });
+
+  it('names no last leader from a follower’s last line, which may begin a restart', () => {
+    const report = analyzeSampleLogs([
+      logOf('n2', ...follows('b2'), [30, 'etcdmain: no default host']),
+      logOf('n3', ...follows('c3'), ...starts(30.2, 'c3')),
+    ]);
+
+    expect(report.lastLeader).toBeNull();
+  });
+
+  it('blames no link for the silence of a leader that learns late of its successor', () => {
+    const resumes: Line[] = [
+      readFails(15, 'b2'),
+      [15, 'raft: a1 [term: 2] received a MsgHeartbeat message with higher term from c3 [term: 4]'],
+      [15, 'raft: a1 became follower at term 4'],
+    ];
+    const { serverFaults } = analyzeSampleLogs([
+      logOf('n1', [9, 'mvcc: finished scheduled compaction at 9'], ...resumes),
+      logOf('n2', ...losesLeader(11, 'b2'), readFails(13, 'a1')),
+    ]);
+
+    expect(serverFaults.filter(({ kind, isOneSided }) => kind === 'cutOff' && !isOneSided)).toEqual([]);
+  });
+
+  it('does not date an exit by the timeout of another peer, which may be cut off', () => {
+    const refused = 'rafthttp: failed to dial a1 on stream Message (dial tcp 10.0.0.1:1: connect: connection refused)';
+    const { serverFaults } = analyzeSampleLogs([
+      logOf('n2', ...follows('b2'), readFails(20, 'a1')),
+      logOf('n3', ...follows('c3'), [20.5, refused]),
+    ]);
+
+    expect(serverFaults).toMatchObject([{ kind: 'ended', server: 'a1', fromUs: toUs(20.5) }]);
+  });
+
+  it('takes a connection that closes just after a reconnect for no exit of the leader', () => {
+    const report = analyzeSampleLogs([
+      logOf('n2', ...follows('b2'), ...losesLeader(11.5, 'b2'), [11.51, 'raft: b2 became leader at term 3']),
+      logOf('n3', ...follows('c3'), [9.8, 'rafthttp: peer a1 became active'], readFails(10, 'a1', 'EOF')),
+    ]);
+
+    expect(report.findings).toContainEqual(
+      expect.objectContaining({ before: 'a1', cause: expect.objectContaining({ kind: 'unheard' }) }),
+    );
+  });
+
   const stopped = logOf('n1', ...leads, [10, 'pkg/osutil: received terminated signal, shutting down...']);
 
   it('does not take an election for lost because the candidate’s log ends in it', () => {
@@ -228,6 +303,12 @@ describe('hashicorp/raft, in lines that a model wrote', () => {
     expect(last?.mostSeconds).toBeGreaterThanOrEqual(12);
     expect(last?.assumedTimeoutSeconds).toEqual([3.5, 7]);
     expect(listFindingSentences(report).at(-1)).toMatch(patternOf(lengths.assuming, { timeout: '3.5 to 7 s' }));
+  });
+
+  it('does not date an election an election timeout before the winner’s lease ends', () => {
+    const { leaderPeriods } = analyzeSampleLogs([logOf('p', ...losesMajority(30, '501ms').slice(-1), follows(30))]);
+
+    expect(leaderPeriods.map(({ fromUs, toUs }) => Number(toUs) - fromUs < 500_000)).toEqual([true]);
   });
 
   it('starts no outage with the exit of a former leader that only a later leader misses', () => {

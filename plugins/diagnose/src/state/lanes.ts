@@ -318,12 +318,13 @@ export function getLaneStatesAt({ laneChanges }: ClusterDiagramData, atUs: numbe
  */
 export function findLeaderAt(report: ClusterLogReport, lanes: ClusterDiagramData, atUs: number): number | null {
   const us = (report.fromUs ?? 0) + atUs;
-  const isLeaderless = listLeaderlessPeriods(report).some(({ finding, fromUs, toUs }) => {
-    // A leader may learn of its successor late, as after a pause.
-    const untilUs = finding.after === null ? toUs : (finding.latestUs ?? toUs);
-    return fromUs <= us && (us < untilUs || us === fromUs || finding.toUs === null);
-  });
   const [period] = findItemsAroundTime(report.leaderPeriods, us);
+  const isLeaderless = listLeaderlessPeriods(report).some(({ finding, fromUs, toUs }) => {
+    // A leader may learn late of its successor, as after a pause, or that it has lost its majority.
+    const untilUs = finding.after === null ? toUs : (finding.latestUs ?? toUs);
+    const hasFailed = 'hasSteppedDown' in finding.cause && (period?.fromUs ?? us) < fromUs;
+    return fromUs <= us && (us < untilUs || us === fromUs || finding.toUs === null || hasFailed);
+  });
   const address = report.servers.findIndex(({ key }) => key === period?.leader) + 1;
   const state = getLaneStatesAt(lanes, atUs).get(address);
   return !isLeaderless && state?.role === 'leader' && state.state === 'up' ? address : null;

@@ -115,7 +115,7 @@ function findLoggedExit(
   next: ClusterLogEvent | undefined,
   serverEvidence: ServerEvidence,
 ): ServerFault | null {
-  const { server, mentions } = serverEvidence;
+  const { server, mentions, logs } = serverEvidence;
   const lines = processLines.filter((event) => isEventType(event, 'stopped'));
   const [stop] = lines;
   if (stop === undefined) return null;
@@ -143,6 +143,9 @@ function findLoggedExit(
   );
 
   const closed = sliceByTime(mentions, stop.us, stop.us + SHUTDOWN_GRACE_US).find(showsPeerExit);
+  // A peer whose log begins later may have missed a restart.
+  const isSign = (line: ClusterLogEvent): boolean =>
+    showsPeerExit(line) && hasItemInTimeRange(logs.get(line.server) ?? [], 0, stop.us);
 
   const mayBeBack = hasRun || back !== start || (!start && !serverEvidence.missing.noGapsNear(stop.us, stop.us));
   const kind = ordered ? 'stopped' : how.why === 'diskFull' ? how.why : 'failed';
@@ -150,7 +153,7 @@ function findLoggedExit(
     ...(boundUndatedExit(stop, lines, next, serverEvidence) ?? { fromUs: refineStopUs(stop, closed) }),
     ...(ordered && { exitedUs: closed?.us ?? stop.us + SHUTDOWN_GRACE_US }),
     toUs: back?.us ?? null,
-    ...(back === undefined && { lastSignUs: Math.max(stop.us, mentions.findLast(showsPeerExit)?.us ?? 0) }),
+    ...(back === undefined && { lastSignUs: Math.max(stop.us, mentions.findLast(isSign)?.us ?? 0) }),
     ...(mayBeBack && { missedUs: stop.us }),
   };
   const fault = {
@@ -349,7 +352,7 @@ function inferExitFromPeers(lines: LogEventList, aliveUs: number, serverEvidence
 
   const sinceUs = Math.max(aliveUs, (events[0]?.us ?? 0) - getMaxFollowerWaitUs(serverEvidence));
   const silence = findSilenceOnset(lines, sinceUs, end.us + 1, serverEvidence);
-  const isSameFault = silence !== null && end.us - silence.event.us < US_PER_SECOND;
+  const isSameFault = silence?.event.server === end.server && end.us - silence.event.us < US_PER_SECOND;
   const exit = createUnexplainedExit(
     isSameFault ? silence.sinceUs : end.us,
     silence?.earliestUs ?? sinceUs,
@@ -539,11 +542,9 @@ export function findNeverSeenFaults(serverEvidence: ServerEvidence): ServerFault
   ];
 }
 
-/**
- * Whether the line shows that the peer was running: it answered, led, closed a connection, or presented or rejected a
- * certificate.
- */
+/** Whether the line shows that the peer ran: it answered, led, was connected, or sent or rejected a certificate. */
 function showsLife(event: ClusterLogEvent): boolean {
-  if (isEventType(event, 'contactLost')) return event.fact.why === 'certificate' || event.fact.why === 'closed';
+  const { fact } = event;
+  if (fact.type === 'contactLost') return fact.isRead ?? (fact.why === 'certificate' || fact.why === 'closed');
   return showsPeerContact(event) || isEventType(event, 'leaderKnown', 'leaderLost', 'electionTimeout', 'hasLed');
 }

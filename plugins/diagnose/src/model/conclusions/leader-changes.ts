@@ -3,6 +3,7 @@ import {
   findSilenceOnset,
   getMaxFollowerWaitUs,
   getMaxTimeoutUs,
+  isReopened,
   showsLeaderOrQuorumTimeout,
   showsLossOrTimeout,
   showsPeerExit,
@@ -344,11 +345,12 @@ function getEndTruncationUs(latestUs: number, { recording }: DiagnosisContext): 
   return recording.files.some(({ isCoarse }) => isCoarse) ? US_PER_SECOND - (latestUs % US_PER_SECOND) : 0;
 }
 
-/** Whether the leader's log begins so shortly before this time that it may lack an earlier failure. */
+/** Whether the leader's log may lack an earlier failure: it begins just before this time, or after a step-down. */
 function beginsLate({ leaderPeriod }: Succession, us: number, context: DiagnosisContext): boolean {
   const span = context.spans.find(({ server }) => server === leaderPeriod?.leader);
   if (span === undefined || span.fromUs <= (leaderPeriod?.fromUs ?? 0)) return false;
-  return span.fromUs <= us && us - span.fromUs < context.timeoutUs;
+  const hasLeft = sliceByTime(context.logs.get(span.server) ?? [], 0, us - 1).some(({ fact }) => fact.type === 'role');
+  return span.fromUs <= us && (us - span.fromUs < context.timeoutUs || hasLeft);
 }
 
 /** Returns the time before which the outage cannot have begun, because the last leader was in office. */
@@ -489,7 +491,7 @@ function inferEndFromFollowers(
 
   const { sinceUs: us, event } = silence;
   const isClosed =
-    sliceByTime(mentions, us, toUs).some(showsPeerExit) &&
+    sliceByTime(mentions, us, toUs).some((line) => showsPeerExit(line) && !isReopened(line, mentions, US_PER_SECOND)) &&
     !sliceByTime(mentions, us - SHUTDOWN_GRACE_US, toUs + 2 * SHUTDOWN_GRACE_US).some(
       (nearby) => isEventType(nearby, 'contactLost') && nearby.fact.why === 'unreachable',
     );
@@ -535,10 +537,7 @@ function detectShutdown(
   return isShutdown ? { kind: 'shutdown', peers: [...new Set(stops.map(({ server }) => server))] } : null;
 }
 
-/**
- * Summarises the leader's election. The vote count is null if the log shows less than a majority, which means that
- * lines are missing.
- */
+/** Summarises the leader's election. The vote count is null if the log lacks lines, and so shows no majority. */
 function summarizeElection(
   { leader, isHearsay, term, fromUs, evidence }: LoggedLeaderPeriod,
   context: DiagnosisContext,
@@ -603,12 +602,12 @@ export function findLeaderAtEndOfLogs(
       (event) => showsLeaderOrQuorumTimeout(event) || isEventType(event, 'newerTerm'),
     );
   // A server that has restarted knows nothing of the time between, until it finds the leader again.
-  const isInTouch = ({ server }: ServerLogTimeSpan): boolean => {
+  // A follower's last burst of lines may be the beginning of a restart, unless it tells of Raft.
+  const isInTouch = ({ server, steadyUs }: ServerLogTimeSpan): boolean => {
     const lines = sliceByTime(logs.get(server) ?? [], us + 1, endUs);
-    return !isEventType(
-      lines.findLast((event) => isEventType(event, 'started', 'leaderKnown')),
-      'started',
-    );
+    const latest = lines.findLast((event) => isEventType(event, 'started', 'leaderKnown'));
+    const seenUs = Math.max(steadyUs, logs.get(server)?.at(-1)?.us ?? 0);
+    return !isEventType(latest, 'started') && (server === leader || seenUs >= endUs - 2 * US_PER_SECOND);
   };
   const isWatched = spans.some(
     (span) => span.fromUs <= us && span.toUs >= endUs - 2 * US_PER_SECOND && isCalm(span) && isInTouch(span),

@@ -69,9 +69,10 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
           .get(leader)
           ?.slice(-1)
           .find((line) => line.us > event.us && isEventType(line, 'newerTerm')));
-    // A log that begins later may begin after its server has stepped down.
+    // The server may have stepped down before its log begins, or before a follower names it.
+    const [role] = event.server === leader ? [] : findItemsAroundTime(roles.get(leader) ?? [], fromUs);
     const isLogged = spans.some((span) => span.server === leader && span.fromUs <= event.us);
-    const end = isLogged || isEventType(stepDown, 'quorumLost') ? stepDown : undefined;
+    const end = (isLogged && !entersRole(role, 'follower')) || isEventType(stepDown, 'quorumLost') ? stepDown : null;
     const isHearsay = event.server !== leader || !isEventType(event, 'role', 'leaderKnown');
     return {
       leader,
@@ -283,6 +284,8 @@ function findLatestElectionUs(event: ClusterLogEvent, leader: ServerKey, evidenc
 
 /** Returns for how long the leader that a line implies had at least been elected when the line was written. */
 function getMinTimeInOfficeUs(event: ClusterLogEvent, evidence: LogEvidence): number {
+  // A hashicorp/raft leader steps down when its lease ends, which may be much shorter than the election timeout.
+  if (isEventType(event, 'quorumLost') && !evidence.followersLogLeader) return 1;
   if (showsLeaderOrQuorumTimeout(event)) return getMinTimeoutUs(event.server, evidence);
   if (isEventType(event, 'slow')) return event.fact.worstUs ?? 0;
   return isEventType(event, 'contactLost') ? (event.fact.silentUs ?? 0) : 0;

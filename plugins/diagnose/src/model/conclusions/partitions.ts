@@ -330,7 +330,8 @@ export function findPartialPartitions(
         const [leaderPeriod, next] = findItemsAroundTime(leaderPeriods, missed.us);
         const [last, back] = findItemsAroundTime(heard, missed.us);
         const nextUs = next ? next.fromUs : Infinity;
-        // If a new leader is elected right afterwards, the old leader did not stay in office.
+        // The old leader did not stay in office if another is elected right afterwards, or may have been.
+        if (next?.isHearsay && nextUs <= (leaderPeriod?.toUs ?? -Infinity)) return [];
         if (leaderPeriod?.leader !== leader || missed.us > Math.min(leaderPeriod.toUs ?? nextUs, nextUs) - ELECTION_US)
           return [];
 
