@@ -225,9 +225,8 @@ describe('etcd, in lines that a model wrote', () => {
       logOf('n3', ...follows('c3'), [9.8, 'rafthttp: peer a1 became active'], readFails(10, 'a1', 'EOF')),
     ]);
 
-    expect(report.findings).toContainEqual(
-      expect.objectContaining({ before: 'a1', cause: expect.objectContaining({ kind: 'unheard' }) }),
-    );
+    const change = report.findings.find((finding) => 'before' in finding && finding.before === 'a1');
+    expect(change).toMatchObject({ cause: { kind: 'unheard' } });
   });
 
   const stopped = logOf('n1', ...leads, [10, 'pkg/osutil: received terminated signal, shutting down...']);

@@ -153,7 +153,8 @@ it('has lectures whose stated durations are correct', () => {
 it('has every scene under exactly one subject', async () => {
   await renderRoute('learn', 'scenes');
   const listed = [];
-  for (const { textContent } of screen.getAllByRole('link').slice(1, -1)) {
+  const subjects = within(screen.getByRole('navigation', { name: words.subjects(LIBRARY.length) }));
+  for (const { textContent } of subjects.getAllByRole('link').slice(1, -1)) {
     await userEvent.click(screen.getByRole('link', { name: textContent }));
     listed.push(...titles());
   }
