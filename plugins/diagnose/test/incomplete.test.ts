@@ -97,6 +97,20 @@ describe.each(sampleCases(SAMPLE_CLUSTERS, 4, 'release'))('the report about %s',
   });
 });
 
+it.each([
+  ['blames no follower’s silence for a step-down', 'etcd-clocks', '4 of 10 lines are missing', 1],
+  [
+    'counts one period if a follower names a leader just before it wins',
+    'hashicorp-one-way',
+    '1 of 10 lines is missing',
+    3,
+  ],
+] as const)('%s', (_, cluster, damage, seed) => {
+  const logs = loadSampleLogs(cluster);
+  const less = analyzeSampleLogs(damageLogs(logs, damage, seed));
+  expect(findFalseReportClaims(less, createFullLogReport(logs))).toEqual([]);
+});
+
 it.each([1, 3])('takes no shuffled lines of one second for a term that goes back, seed %i', (seed) => {
   const { findings } = analyzeSampleLogs(damageLogs(loadSampleLogs('etcd-journald'), 'lines are out of order', seed));
   expect(findings.map(({ type }) => type)).not.toContain('termWentBack');

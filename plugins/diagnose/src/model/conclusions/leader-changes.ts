@@ -486,7 +486,7 @@ function inferEndFromFollowers(
   const silence =
     missed && findSilenceOnset(mentions, Math.max(afterUs, fromUs - 3 * timeoutUs), toUs + 1, context, afterUs);
 
-  const hadSteppedDown = !succession.isFirst && (leaderPeriod?.toUs ?? Infinity) < fromUs;
+  const hadSteppedDown = (leaderPeriod?.toUs ?? Infinity) <= fromUs;
   if (!silence || hadSteppedDown) return { ...plain, cause: { kind: 'unknown' } };
 
   const { sinceUs: us, event } = silence;

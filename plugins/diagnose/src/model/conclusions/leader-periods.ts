@@ -249,15 +249,13 @@ function revealsUnknownLeader(
     return false;
 
   // What a server says last outranks what it said before.
+  const soon = isNews ? sliceByTime(periods, us, us + US_PER_SECOND) : [];
   const [named] = last?.evidence ?? [];
   if (last?.isHearsay && named?.file === event.file && !evidence.followersLogLeader)
-    return evidence.areDistinct(last.leader, leader);
+    return [last, ...soon].every((period) => evidence.areDistinct(period.leader, leader));
 
   const sinceUs = since ? since.us - US_PER_SECOND : -Infinity;
-  const possible = [
-    findItemsAroundTime(periods, sinceUs)[0],
-    ...sliceByTime(periods, sinceUs, isNews ? us + US_PER_SECOND : us),
-  ];
+  const possible = [findItemsAroundTime(periods, sinceUs)[0], ...sliceByTime(periods, sinceUs, us), ...soon];
   if (last && !evidence.areClocksKnown) possible.push(next);
   return possible.every((period) => period === undefined || evidence.areDistinct(period.leader, leader));
 }
