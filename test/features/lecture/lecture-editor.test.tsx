@@ -25,6 +25,7 @@ import { getActiveLecture } from '#page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '#page/scene/playlist-schedule.ts';
 import { exitPresentationMode } from '#page/scene/presentation-exit.ts';
 import { togglePresentationMode } from '#page/scene/presenting.ts';
+import { markDraftAsSent, writeTitle } from '#page/sharing/share-draft.ts';
 import { savedPlaylists, savedScenes } from '#page/store/saved-work.ts';
 import { capturePlace, changePlace } from '#page/store/store.ts';
 import { enterViewMode } from '#page/store/view/page-actions.ts';
@@ -268,6 +269,19 @@ it('saves a script as it is edited, and typing into its stops edits its narratio
   expect([title, script?.text]).toEqual(['Mine too', '# Mine too\nS1 wins\nsay: Now it fails\nnote: Wait\nS1 crashes']);
   expect(field(author.text)).toHaveValue('Now it fails');
   expect(parsePlaylistFile(formatPlaylistFile(toLecture(saved()))).ok).toBe(true);
+});
+
+it('keeps the title of a copied link while the script’s narration is edited', async () => {
+  await renderEditor([]);
+  await act(addScript);
+  act(() => editScript({ text: 'S1 wins\nS1 crashes', line: 2 }));
+  act(() => openSceneEditor());
+  await click(/^2 S1 crashes/);
+  act(() => writeTitle('The crash'));
+  act(markDraftAsSent);
+
+  await userEvent.type(field(author.text), 'Now');
+  expect(app().sharedMoment?.title).toBe('The crash');
 });
 
 it('hides no earlier reply from a question about a waiting read, and lets the author choose what is hidden', async () => {

@@ -84,6 +84,9 @@ export function rewriteScript(text: string, field: string, members: Pick<Scenari
       ? { ...branch, timeline, ...(state.branches.length > 1 && { setup: { scenario: fresh.scenario, source } }) }
       : { setup: { scenario: state.scenario, source }, ...branch },
   );
-  state.reviseRun((_, { cursor, notes }) => ({ ...fresh, branches, branchId, cursor, notes }), { group: field });
+  state.reviseRun(
+    (_, { cursor, notes, sharedMoment }) => ({ ...fresh, branches, branchId, cursor, notes, sharedMoment }),
+    { group: field },
+  );
   return true;
 }
