@@ -1,4 +1,5 @@
 import type { Fact, FactType, TraceEvent } from '#engine/cluster/types.ts';
+import type { Role } from '#raft/server.ts';
 import { getEventConsequence } from '#story/consequence.ts';
 
 /** Decides among events of equal consequence. Unlisted types come last, in trace order. */
@@ -69,6 +70,10 @@ function isSideIssue(fact: Fact): boolean {
   return fact.type === 'SnapshotSendingStarted';
 }
 
+function takesRole({ fact }: TraceEvent, role: Role): boolean {
+  return fact.type === 'RoleChanged' && fact.to === role;
+}
+
 function getRank({ fact }: TraceEvent, appends: boolean): number {
   const index = EVENT_PRIORITY.indexOf(fact.type);
   return index < 0 || (appends && isSideIssue(fact)) ? EVENT_PRIORITY.length : index;
@@ -77,7 +82,9 @@ function getRank({ fact }: TraceEvent, appends: boolean): number {
 /** Returns the most significant event of a step, which is used to describe the step. Null if there are no events. */
 export function pickPrincipalEvent(events: readonly TraceEvent[]): TraceEvent | null {
   const appends = events.some(({ fact }) => fact.type === 'EntriesAppended');
-  const [first, ...others] = events;
+  // The only voter needs no pre-vote but its own, and is a candidate within the same step.
+  const campaigns = events.some((event) => takesRole(event, 'candidate'));
+  const [first, ...others] = campaigns ? events.filter((event) => !takesRole(event, 'pre-candidate')) : events;
   if (first === undefined) return null;
 
   const outranks = (event: TraceEvent, best: TraceEvent): boolean => {

@@ -12,7 +12,7 @@ import { readRows, type SeenRow } from './rows/read-rows.ts';
 
 const replay = ({ spec, steps }: Timeline): History => new History(spec).advanceTo(steps);
 
-test.each(sampleSeeds([1002, 1007, 1024, 1028, 7109, 7215, 12041, 21493], 500))(
+test.each(sampleSeeds([16, 123, 1002, 1007, 1024, 1028, 7109, 7215, 12041, 21493], 500))(
   'the debugger’s rows and cards are true, seed %i',
   (seed) => {
     const timeline = playDebuggedRun(seed);
