@@ -167,7 +167,7 @@ function findOmissions(row: ReadRow, { sentence, marks }: SeenRow): string[] {
   return omissions.map((omission) => `leaves out ${omission}`);
 }
 
-/** A win and a commit have one time, which stands beside their row unless a deviation or a loss follows. */
+/** A win and a commit have one time, which stands beside their row unless a deviation, a loss or a step-down follows. */
 function hasOwnTime({ steps, history }: RowTruth, { mainStep, notes }: SeenRow): boolean {
   const isDecision = (step: ServerStep): boolean =>
     wins(step) ||
@@ -177,7 +177,8 @@ function hasOwnTime({ steps, history }: RowTruth, { mainStep, notes }: SeenRow):
   const decisions = steps.filter(isServerStep).filter(isDecision);
   const shown = at(history.steps, mainStep - 1);
   const loses = ({ was, is }: ServerStep): boolean => is.log.termAt(was.log.lastIndex) !== was.log.lastTerm;
-  const isWorse = notes.length > 0 || steps.filter(isServerStep).some(loses);
+  const stepsDown = ({ was, is }: ServerStep): boolean => was.role === 'leader' && is.role !== 'leader';
+  const isWorse = notes.length > 0 || steps.filter(isServerStep).some((step) => loses(step) || stepsDown(step));
   return decisions.length === 0 || decisions.some(({ atUs }) => atUs === shown.atUs || (isWorse && atUs < shown.atUs));
 }
 

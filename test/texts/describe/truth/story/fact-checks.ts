@@ -185,8 +185,10 @@ const CHECKS: { readonly [Kind in Statement['kind']]: Check<StatementOf<Kind>> }
     const meanwhile = steps.slice(sentStep, step.number - 1);
     if (manner === 'repeated')
       return meanwhile.some((other) => concerns(other, 'MessageReceived', { from, to, ordinal }));
-    if (manner === 'resent')
-      return steps.slice(0, sentStep).some((other) => concerns(other, 'MessageLost', { from, to }));
+    if (manner === 'resent') {
+      const isSame = (other: Step['sent'][number]) => other.to === to && isDeepStrictEqual(other.message, message);
+      return steps.slice(0, sentStep - 1).some(({ before, sent }) => before?.address === from && sent.some(isSame));
+    }
     if (manner === 'afterWin') return meanwhile.some((other) => isServerStep(other) && wins(other));
     if (manner === 'queued') return meanwhile.some(({ before }) => before?.address === to && before.paused);
     return manner === 'punctual' || manner === 'late' || manner === 'earlier' || isTrueOfSender(manner, step, history);
