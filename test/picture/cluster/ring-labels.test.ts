@@ -70,7 +70,7 @@ it('keeps “leader” out of the last line, which borders on the table’s head
   const input = afterScript('servers: 5', 'S1 wins', 'S1 is isolated', 'S2 crashes', 'S3 wins');
   const words = select(drawRing(input, size), /role-word/).filter((mark) => mark.kind === 'group');
 
-  expect(readTexts(words)).toEqual(['leader', 'leader']);
+  expect(readTexts(words)).toEqual(['leader', 'crashed', 'leader']);
   expect(Math.max(...words.map(({ y }) => y))).toBeLessThan(size.height - 1.5 * FontSize.label);
 });
 
