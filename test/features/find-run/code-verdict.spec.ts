@@ -37,13 +37,13 @@ test('Show me leads from the removed line to the harm, to Raft in the same run, 
   await press(page, words.showMe);
   await expect(page.locator('.code-path [data-row="-vote.persist"]')).toBeInViewport();
   await press(page, words.goToHarm);
-  await expect(page.locator('.event-card')).toContainText('the leader of term 1');
+  await expect(page.locator('.event-card')).toContainText('both leaders of term 1');
   await waitUntilIdle(page);
   expect(await findAxeViolations(page)).toEqual([]);
 
   const recipient = await context.newPage();
   await recipient.goto(page.url());
-  await expect(recipient.locator('.event-card')).toContainText('the leader of term 1');
+  await expect(recipient.locator('.event-card')).toContainText('both leaders of term 1');
   expect(await getHash(recipient)).toBe(await getHash(page));
   await recipient.close();
 

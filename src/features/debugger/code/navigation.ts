@@ -56,7 +56,10 @@ export function scrollToEvent(view: HTMLElement): void {
   }
 }
 
-/** Returns the outermost condition, loop or call around the key row that leaves it in the view's upper part. */
+/**
+ * Returns the first row to show: an edited line, or the outermost condition, loop or call around the key row. The key
+ * row stays in the view's upper part.
+ */
 function findOpeningRow(view: HTMLElement, path: Element, keyRow: HTMLElement): HTMLElement {
   const rows = [...path.querySelectorAll<HTMLElement>('.code-line[data-row]:not([hidden])')];
   const getDepth = (row: HTMLElement): number => Number(row.style.getPropertyValue('--depth'));
@@ -65,7 +68,8 @@ function findOpeningRow(view: HTMLElement, path: Element, keyRow: HTMLElement): 
   let opening = keyRow;
   for (const row of rows.slice(0, rows.indexOf(keyRow)).toReversed()) {
     if (getOffset(view, row) < minTop) break;
-    if (getDepth(row) < getDepth(opening)) opening = row;
+    const isEdited = row.matches('[data-change="removed"], [data-change="wrong"]');
+    if (isEdited || getDepth(row) < getDepth(opening)) opening = row;
   }
   return opening;
 }
