@@ -39,7 +39,7 @@ function visit(page: Page, moment: { readonly hash: string; readonly step: numbe
     return {
       text: document.querySelector('.headline')?.textContent,
       overflow: Math.max(...overflows) / head.height,
-      picture: [head.bottom, measure('.live .region')[0]?.top].join(),
+      picture: [head.bottom, measure('.live .region')[0]?.top ?? 0].map(Math.round).join(),
       buttons: buttons.map(Math.round).join(),
     };
   }, moment);
