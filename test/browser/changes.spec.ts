@@ -19,7 +19,10 @@ test('a past action is disabled by keyboard, and the two runs are compared side 
   await page.keyboard.press('p');
   await locateMark(page, fillTemplate(en.eventTitles.Crashed, { who: 'S1' })).press('Enter');
   await page.getByRole('menuitem', { name: menus.switchOff }).press('Enter');
-  await page.locator('.story-context').getByRole('button', { name: en.branches.compare }).press('Enter');
+  await page
+    .locator('.story-pane')
+    .getByRole('button', { name: startingWith(en.branches.compare) })
+    .press('Enter');
   const comparison = page.getByRole('region', { name: en.branches.side.title });
   await comparison.getByRole('button', { name: startingWith(en.branches.side.part(ANY, ANY)) }).press('Enter');
   await expect(

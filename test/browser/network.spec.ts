@@ -111,7 +111,8 @@ const MOMENTS: readonly Moment[] = [
   { name: 'the list of commands', action: (user) => user.press('Control+K'), shows: '.palette-input', end: close },
   { ...dialogCase(menus.share), shows: '.share-form' },
   dialogCase(menus.settings),
-  ...[menus.branches, menus.breakpoints, menus.watches, menus.properties].map(paneCase),
+  dialogCase(menus.branches),
+  ...[menus.breakpoints, menus.watches, menus.properties].map(paneCase),
   ...[menus.help, menus.partition, menus.sendCommand, menus.present].map(dialogCase),
   {
     name: 'the scene editor',

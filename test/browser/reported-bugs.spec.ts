@@ -92,7 +92,7 @@ class User {
 
   /** Opens the comparison, and returns the rows of the bug and of the fix as the link shows them. */
   async share(): Promise<readonly [bug: string, fix: string]> {
-    await this.click(this.page.locator('.story-context').getByRole('button', { name: en.branches.compare }));
+    await this.click(this.page.getByRole('button', { name: startingWith(en.branches.compare) }).last());
     await expect.poll(async () => (await listRowSentences(this.page.locator('.sides'))).length).toBeGreaterThan(0);
     // The address bar holds the link, once it has caught up with the comparison.
     await expect.poll(() => decodeScreen(this.page.url())).toHaveProperty('beside');
@@ -161,7 +161,7 @@ test('xraft 27: a duplicate vote makes a leader without a majority', { tag: '@re
   const user = await User.openDebugger(page, 5);
   for (const server of ['S3', 'S4', 'S5']) await user.onLane(server, menus.crash, 'start');
   await user.listEveryEvent();
-  await user.click(user.grip('counts S').first());
+  await user.click(user.grip('has 2 votes').first());
   await user.choose(menus.duplicate);
   await user.click(
     page

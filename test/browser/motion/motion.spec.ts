@@ -134,13 +134,18 @@ const FAILOVER = [
   { at: 1750, do: 'healAll' },
 ] as const;
 
-const linkTo = async (changes: Parameters<typeof defaultScenarioWith>[1]): Promise<string> =>
-  (await createMomentLink(defaultScenarioWith(FAILOVER, changes), 100)).hash;
+/** `others` are the servers after S5. They are on the larger side of the partition. */
+async function linkTo(changes: Parameters<typeof defaultScenarioWith>[1], others: string[] = []): Promise<string> {
+  const actions = FAILOVER.map((action) =>
+    action.do === 'partition' ? { ...action, groups: [action.groups[0], [...action.groups[1], ...others]] } : action,
+  );
+  return (await createMomentLink(defaultScenarioWith(actions, changes), 100)).hash;
+}
 
 const FILM_SECONDS = sampleSize(6, 60);
 
 const FILMS = [
-  { name: 'nine servers', viewport: LAPTOP, getLink: () => linkTo({ servers: 9, seed: 4 }) },
+  { name: 'nine servers', viewport: LAPTOP, getLink: () => linkTo({ servers: 9, seed: 4 }, ['S6', 'S7', 'S8', 'S9']) },
   {
     name: 'a lossy network',
     viewport: LAPTOP,

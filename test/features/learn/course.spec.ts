@@ -85,7 +85,7 @@ test('T shows the story as the recap of a scene of the lecture, and the clicker 
   await page.goto('./#/scene/up-to-date-log?list=short-lecture&m=stage&stop=5');
   await expect(page.locator('.headline')).toContainText('Voters compare');
   await page.keyboard.press('t');
-  await expect(page.locator('.region')).toContainText(/refuse ?S5/);
+  await expect(page.locator('.region')).toContainText(/refuse ?to ?vote ?for ?S5/);
   await page.keyboard.press('ArrowRight');
   await expect(page).toHaveURL(/last-trap/);
   await expect(page.locator('.cluster-drawing')).toBeVisible();
