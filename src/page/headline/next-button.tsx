@@ -7,7 +7,7 @@ import { lazyComponent, preload } from '../loading/lazy-component.ts';
 import { useFollowUp } from '../scene/follow-up.ts';
 import { getNextItemForReader, openItem } from '../scene/playlist.ts';
 import { advanceScene, isAtSceneEnd } from '../scene/presenting.ts';
-import { getDisplayedQuestion } from '../scene/quiz.ts';
+import { getDisplayedQuestion, isAtSceneStart } from '../scene/quiz.ts';
 import type { FollowUp } from '../store/feature.ts';
 import { useAppStateShallow } from '../store/hooks.ts';
 import { useTexts } from '../store/texts.ts';
@@ -30,8 +30,7 @@ export function NextButton({ fallback = null }: { readonly fallback?: ReactNode 
   const { scenePlayback } = useTexts();
   const followUp = useFollowUp();
   const { isStart, isEnd, stage, playing, source, linkOptions } = useAppStateShallow((state) => ({
-    isStart:
-      state.cursor.step === 0 && state.cursor.atUs === 0 && !state.playing && getDisplayedQuestion(state) === null,
+    isStart: isAtSceneStart(state),
     isEnd: isAtSceneEnd(state),
     stage: getDisplayedQuestion(state)?.stage,
     playing: state.playing,

@@ -81,6 +81,11 @@ export function getDisplayedQuestion(state: AppState): DisplayedQuestion | null 
     : { ...active, json };
 }
 
+/** Returns whether the scene waits for *Start*. Its first stop may come later, but still before the first event. */
+export function isAtSceneStart(state: AppState): boolean {
+  return state.cursor.step === 0 && state.cursor.atUs === 0 && !state.playing && getDisplayedQuestion(state) === null;
+}
+
 /** Returns the stop whose question awaits an answer, or null. It stays open until a step away from it has been played. */
 export function findOpenQuestion(state: AppState): number | null {
   const question = getActiveQuestion(state);

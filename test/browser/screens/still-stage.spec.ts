@@ -206,7 +206,7 @@ function findControlAt({ x, y }: Point): 'continue' | 'other' | 'none' {
 const QUIZ_SCENES = LIBRARY.filter(({ questions }) => questions.length > 0).map(({ id }) => id);
 const ONE_ARRANGEMENT_STAGES = [
   { size: 'tallLaptop', sample: ['leader-leaves', 'log-consistency', 'lagging-commit'] },
-  { size: 'desktop', sample: ['asked-twice'] },
+  { size: 'desktop', sample: ['asked-twice', 'state-transfer'] },
 ] as const;
 
 for (const { size, sample } of ONE_ARRANGEMENT_STAGES) {
