@@ -94,6 +94,8 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
   const { speaker } = useFeatureTexts(getLectureTexts);
   const isBlank = useAppState((state) => state.overlay.blank);
   const hand = useAppState((state) => state.overlay.hand);
+  // During a what-if, the picture has the primary button, which leads back.
+  const isWhatIf = useAppState((state) => getCurrentRun(state).kind === 'whatIf');
 
   const controls: readonly (readonly [label: string, onClick: () => void, isPressed?: boolean])[] = [
     [speaker.previous, () => navigateByArrowKey(-1)],
@@ -112,7 +114,7 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
         <Button
           // biome-ignore lint/suspicious/noArrayIndexKey: a control keeps its index when its label changes
           key={index}
-          variant={label === speaker.next ? 'primary' : 'secondary'}
+          variant={label === speaker.next && !isWhatIf ? 'primary' : 'secondary'}
           aria-pressed={isPressed}
           onClick={onClick}
         >

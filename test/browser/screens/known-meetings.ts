@@ -174,6 +174,15 @@ const MEETINGS: Record<string, Partial<Ingredients>> = {
   },
   'the answer of a majority that is not enough': { ...poll('old-term-trap'), answer: 'user' },
   'a poll in the speaker view': poll('shared-voter', 'speaker'),
+  'a what-if in the speaker view': { ...poll('shared-voter', 'speaker'), hasWhatIf: true, sizes: [[1280, 800]] },
+  'a script’s answer beside the sharing panel': {
+    isTouch: false,
+    kind: 'script',
+    address: `#/run?script=${encodeURIComponent('S1 wins\nS1 commits x=1\nS1 is isolated\nwho can win?')}`,
+    advances: 6,
+    isSharing: true,
+    sizes: [[1440, 790]],
+  },
   'an embedded question': {
     mode: 'embed',
     kind: 'scene',

@@ -159,7 +159,11 @@ export function measurePage(): Measurements {
     const clips: Item['clips'][number][] = [];
     let inView: Box | null = box;
     let reach = {};
-    for (const ancestor of [...listAncestry(parent), document.documentElement]) {
+    // Only the viewport clips a fixed element.
+    const ancestry = listAncestry(parent);
+    const fixedIndex = ancestry.findIndex((ancestor) => styleOf(ancestor).position === 'fixed');
+    const clipping = fixedIndex < 0 ? ancestry : ancestry.slice(0, fixedIndex + 1);
+    for (const ancestor of [...clipping, document.documentElement]) {
       const isPage = ancestor === document.documentElement;
       if (overflowOf(ancestor) === 'visible' && !isPage) continue;
 
