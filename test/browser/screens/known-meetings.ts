@@ -183,6 +183,19 @@ const MEETINGS: Record<string, Partial<Ingredients>> = {
     isSharing: true,
     sizes: [[1440, 790]],
   },
+  'a what-if beside the sharing panel': {
+    isTouch: false,
+    kind: 'scene',
+    address: '#/scene/up-to-date-log?stop=1',
+    hasWhatIf: true,
+    isSharing: true,
+    sizes: [[1440, 790]],
+  },
+  'the way back to a long title beside Learn’s tabs': {
+    received: { title: 'Why does S2 not get x=1? '.repeat(4), notes: ['And here?'] },
+    detour: 'scenes',
+    sizes: [[1180, 820]],
+  },
   'an embedded question': {
     mode: 'embed',
     kind: 'scene',

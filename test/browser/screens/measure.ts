@@ -215,7 +215,7 @@ export function measurePage(): Measurements {
         element.matches(FIELDS) &&
         drawing === null &&
         element.closest('.code-line, .processes, .transport-runs') === null,
-      isPrimary: element.matches('.primary:enabled'),
+      isPrimary: element.matches('.primary') && styleOf(element).backgroundColor === styleOf(element).borderTopColor,
       isMainAction:
         root === document.body &&
         element.matches(MAIN_ACTIONS) &&
