@@ -1,4 +1,4 @@
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync } from 'node:fs';
 
 interface Graph {
   getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null;
@@ -33,7 +33,10 @@ const FIGURE_LIBRARY = /\/node_modules\/d3-polygon\//;
 /** Whether a file belongs to a feature or a language that has been deleted, or to the list of those. */
 export function isRemoved(file: string): boolean {
   const owner = /^src\/(?:features|languages)(?:\/[^/]+(?=\/))?/.exec(file)?.[0];
-  return owner !== undefined && !existsSync(owner);
+  if (owner === undefined) return false;
+
+  // A deleted feature leaves the declaration of its slots, which other features fill.
+  return !existsSync(owner) || readdirSync(owner).every((name) => name === 'slots.d.ts');
 }
 
 /** Converts a path to a module ID of Vite, which has forward slashes on every system. */
