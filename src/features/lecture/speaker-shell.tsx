@@ -94,7 +94,7 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
   const { speaker } = useFeatureTexts(getLectureTexts);
   const isBlank = useAppState((state) => state.overlay.blank);
   const hand = useAppState((state) => state.overlay.hand);
-  // During a what-if, the picture has the primary button, which leads back.
+  // A screen has one primary button. During a what-if, that is *Back to the scene* instead of *Next*.
   const isWhatIf = useAppState((state) => getCurrentRun(state).kind === 'whatIf');
 
   const controls: readonly (readonly [label: string, onClick: () => void, isPressed?: boolean])[] = [

@@ -81,7 +81,7 @@ export function getDisplayedQuestion(state: AppState): DisplayedQuestion | null 
     : { ...active, json };
 }
 
-/** Returns whether the scene waits for *Start*. Its first stop may come later, but still before the first event. */
+/** Returns whether the scene is paused at time 0 with no question shown. Step 0 alone could also be its first stop. */
 export function isAtSceneStart(state: AppState): boolean {
   return state.cursor.step === 0 && state.cursor.atUs === 0 && !state.playing && getDisplayedQuestion(state) === null;
 }
